@@ -105,6 +105,12 @@ export type Registry = PledgeStore & {
     name: string,
     day: LocalDate,
   ) => Promise<{ readonly holders: readonly SeatHolder[]; readonly hasMore: boolean }>;
+  /** Searches all provinces for the first few organisations whose name ends with the text. */
+  readonly searchAllUnits: (
+    name: string,
+  ) => Promise<{ readonly units: readonly Organisation[]; readonly hasMore: boolean }>;
+  /** Lists at most `limit` seats of a role, including past and future ones. */
+  readonly listFirstSeatsByRole: (role: RoleName, limit: number) => Promise<readonly PersonRole[]>;
   /** Returns whether the role has ever been held in any organisation. */
   readonly wasRoleEverHeld: (role: RoleName) => Promise<boolean>;
   /**

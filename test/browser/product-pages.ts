@@ -259,6 +259,24 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "fairness", path: "/reports/fairness?from=2019&to=2022&award=all", as: desk },
     { name: "results", path: "/reports/results?year=2022&part=H2", as: desk },
     { name: "registry", path: "/registry", as: desk },
+    { name: "registry-year", path: "/registry?year=2023&said=season", as: desk },
+    { name: "registry-search", path: "/registry?q=kon+tum", as: administrator },
+    ...registrySubjects.map((subject) => ({
+      name: `registry-${subject}`,
+      path: `/registry/${subject}`,
+      as: administrator,
+    })),
+    { name: "law", path: "/registry/law", as: desk },
+    { name: "law-new-row", path: "/registry/law/basis/new", as: desk },
+    { name: "law-mistaken", path: "/registry/law/basis/new", as: desk, act: submitEmptyForm },
+    { name: "law-competence", path: "/registry/seasons/co-thi-dua-2022/competence", as: desk },
+    { name: "earlier-awards", path: "/earlier-awards", as: desk },
+    { name: "earlier-award-new", path: earlierAwardsPath, as: draft },
+    { name: "earlier-award-mistaken", path: earlierAwardsPath, as: draft, act: submitEmptyForm },
+    { name: "earlier-award", path: stage.earlierAward, as: draft },
+    { name: "stand-in", path: "/stand-in", as: draft },
+    { name: "stand-in-mistaken", path: "/stand-in", as: draft, act: submitEmptyForm },
+    { name: "stand-in-deciding", path: "/stand-in", as: administrator },
     {
       name: "hand-over",
       path: "/registry/roles/lien-minh-htx-dak-nong/reviewer",
@@ -382,6 +400,19 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "mailbox", path: "/_local/mail" },
   ];
 };
+
+const registrySubjects = [
+  "roles",
+  "seasons",
+  "clusters",
+  "campaigns",
+  "regulations",
+  "mergers",
+  "proposals",
+  "power",
+];
+
+const earlierAwardsPath = "/units/htx-van-tai-dien-hong/earlier-awards";
 
 const freezePath = (id: string) => `/desk/nominations/${id}/freeze`;
 

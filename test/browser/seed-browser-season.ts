@@ -68,6 +68,8 @@ export type BrowserSeason = {
   readonly decision: string;
   /** Year of a campaign that is open for pledges. */
   readonly campaign: string;
+  /** Path of an earlier award that still lacks its scan. */
+  readonly earlierAward: string;
 };
 
 const flag = "Cờ thi đua";
@@ -150,6 +152,7 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
     receipt: await receiptMailedTo(url, demoUsers.council[0] ?? ""),
     decision: "/verify/1/2022",
     campaign: await openCampaign(url),
+    earlierAward: await enterEarlierAward(url),
     nominations: {
       draft: nomination("co-thi-dua-2022", "FLAG_VCA", "htx-van-tai-dien-hong"),
       inStage: nomination("co-thi-dua-2022", "FLAG_VCA", "htx-nam-yang"),
@@ -206,6 +209,21 @@ const askDirector = async (url: string): Promise<string> => {
   if (!proposal) throw new Error("no facts about the draft");
   const id = stableId("n", `co-thi-dua-2022 FLAG_VCA ${proposal.name}`);
   return (await requestHeadConfirmation(url, id, proposal)) ?? "";
+};
+
+const enterEarlierAward = async (url: string): Promise<string> => {
+  const officer = await signedInBrowser(url, officerOf("htx-van-tai-dien-hong"));
+  const form = await officer.open("/units/htx-van-tai-dien-hong/earlier-awards");
+  const entry = await officer.send(form, ({ fields }) => fields.has("issuer"), {
+    who: "collective",
+    award: "MERIT_CHAIR",
+    year: "2015",
+    number: "15/QĐ-LMHTXVN",
+    date: "20/12/2015",
+    issuer: "Liên minh Hợp tác xã Việt Nam",
+  });
+  if (entry.status !== 200) throw new Error(`the earlier award was refused: ${entry.text}`);
+  return new URL(entry.url).pathname;
 };
 
 const taxOffice = "vanthu@thue-dak-doa.example";

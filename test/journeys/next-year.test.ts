@@ -17,7 +17,7 @@ it("an administrator sets up a new year whose flag nominations reach a decision"
   const { url } = season;
   const administrator = await signedInBrowser(url, "quantri@lmhtxvn.example");
 
-  const registry = await administrator.open("/registry");
+  const registry = await administrator.open("/registry/seasons");
   const again = registry.links.find(({ href }) => href.includes("like=co-thi-dua-2022"));
   const opened = await administrator.send(
     await administrator.open(again?.href ?? ""),

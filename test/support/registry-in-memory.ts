@@ -30,6 +30,8 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     findDuplicateUnit: unsupported,
     wasRoleEverHeld: (role) => Promise.resolve(roles.some((item) => item.role === role)),
     searchOfficers: unsupported,
+    searchAllUnits: unsupported,
+    listFirstSeatsByRole: unsupported,
     findAllianceByProvince: (province, day) =>
       Promise.resolve(
         organisations.find(

@@ -1,7 +1,7 @@
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /**
- * Messages for the registry page's sections on separation of duties and on proposals awaiting a
+ * Messages for the registry's pages on separation of duties and on proposals awaiting a
  * second approval.
  */
 export const authorityMessages = defineMessages({
@@ -25,6 +25,7 @@ export const authorityMessages = defineMessages({
       "Ai đã thêm khóa truy cập thì ký quyết định và đồng ý thay người giữ vai trò quyết định phải có khóa đó. Khóa bị mất chỉ được gỡ bằng một khóa khác của mình, hoặc khi một người thứ hai đồng ý.",
     log: "Xem nhật ký vai trò",
     proposals: "Đề nghị đang chờ người thứ hai đồng ý",
+    noProposals: "Không có đề nghị nào đang chờ.",
     proposed: "Đã gửi đề nghị",
     proposedNext: (names: string) =>
       `Chưa có gì thay đổi. Những người sau đã được gửi thư để trả lời: ${names}.`,
@@ -55,6 +56,7 @@ export const authorityMessages = defineMessages({
       "Anyone who has added a passkey needs it to sign decisions and to approve a new holder of a decision-making role. A lost passkey is removed with another of the same person’s passkeys, or when a second person agrees.",
     log: "See the log of roles",
     proposals: "Proposals waiting for a second person",
+    noProposals: "No proposal is waiting.",
     proposed: "The proposal was sent",
     proposedNext: (names: string) =>
       `Nothing has changed yet. These people were emailed and may answer: ${names}.`,

@@ -4,60 +4,70 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField, TextField } from "../../platform/components/field.tsx";
 import { FilterRow } from "../../platform/components/filter-row.tsx";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import type { ListedRole, RegistryView } from "./registry-view.rules.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { Pager } from "./pager.page.tsx";
+import type { ListPage } from "./paging.rules.ts";
+import type { ListedRole, RoleFilter } from "./role-filter.rules.ts";
 import { registryMessages } from "./registry.messages.ts";
 
-type Props = Pick<
-  RegistryView,
-  "pageContext" | "roles" | "hasMoreRoles" | "filter" | "canHandOver"
->;
+export type RolesProps = {
+  readonly pageContext: PageContext;
+  readonly roles: ListPage<ListedRole>;
+  /** True if more roles match than were loaded. */
+  readonly hasMoreRoles: boolean;
+  readonly filter: RoleFilter;
+};
 
-/** Searching finds the rest. */
-const maxRolesShown = 100;
-
-/** Renders the current role holders, searchable by organisation or person. */
-export const RegistryRoles = (props: Props) => {
-  const { roles, hasMoreRoles, filter, canHandOver } = props;
-  const { language } = props.pageContext;
+/** Renders the form that filters the role holders by text and role. */
+export const RoleFilterForm = ({ pageContext: { language }, filter }: RolesProps) => {
   const registryText = registryMessages[language];
   const messages = registryText.roles;
-  const visibleRoles = roles.slice(0, maxRolesShown);
+  return (
+    <FilterRow
+      language={language}
+      action="/registry/roles"
+      label={messages.filter}
+      filtered={filter.search !== "" || filter.role !== ""}
+    >
+      <TextField
+        language={language}
+        name="q"
+        label={messages.search}
+        hint={messages.searchHint}
+        type="search"
+        value={filter.search}
+        maxlength={80}
+      />
+      <SelectField
+        language={language}
+        name="role"
+        label={messages.role}
+        value={filter.role}
+        options={[
+          { value: "", label: messages.all },
+          ...RoleName.options.map((role) => ({
+            value: role,
+            label: registryText.roleNames[role],
+          })),
+        ]}
+      />
+    </FilterRow>
+  );
+};
+
+/** Renders one page of role holders. Administrators also get links to hand roles over. */
+export const RolesTable = ({ pageContext, roles, hasMoreRoles, filter }: RolesProps) => {
+  const { language, viewer } = pageContext;
+  const messages = registryMessages[language].roles;
+  const canHandOver = viewer && findViewerSeat(viewer, ["administrator"]);
   const needsSearchTerm = filter.role === "officer" && filter.search === "";
   return (
-    <section aria-labelledby="roles">
-      <h2 id="roles">{messages.title}</h2>
-      <FilterRow
-        language={language}
-        action="/registry"
-        label={messages.filter}
-        filtered={filter.search !== "" || filter.role !== ""}
-      >
-        <TextField
-          language={language}
-          name="q"
-          label={messages.search}
-          hint={messages.searchHint}
-          type="search"
-          value={filter.search}
-          maxlength={80}
-        />
-        <SelectField
-          language={language}
-          name="role"
-          label={messages.role}
-          value={filter.role}
-          options={[
-            { value: "", label: messages.all },
-            ...RoleName.options.map((role) => ({
-              value: role,
-              label: registryText.roleNames[role],
-            })),
-          ]}
-        />
-      </FilterRow>
-      {hasMoreRoles && roles.length > 0 && <p role="status">{messages.more}</p>}
+    <>
+      {hasMoreRoles && roles.total > 0 && <p role="status">{messages.more}</p>}
       <DataTable
-        caption={messages.count(visibleRoles.length, roles.length)}
+        caption={messages.count(roles.items.length, roles.total)}
         columns={[
           { key: "organisation", title: messages.organisation },
           { key: "role", title: messages.role },
@@ -65,7 +75,7 @@ export const RegistryRoles = (props: Props) => {
           { key: "since", title: messages.since },
           ...(canHandOver ? [{ key: "act" as const, title: messages.act }] : []),
         ]}
-        rows={visibleRoles.map((listed) => ({
+        rows={roles.items.map((listed) => ({
           organisation: listed.organisation,
           role: <RoleCell language={language} listed={listed} />,
           person: (
@@ -79,12 +89,17 @@ export const RegistryRoles = (props: Props) => {
         }))}
         empty={hasMoreRoles ? messages.more : needsSearchTerm ? messages.searchHint : messages.none}
       />
-    </section>
+      <Pager
+        pageContext={pageContext}
+        page={roles}
+        parameters={{ q: filter.search, role: filter.role }}
+      />
+    </>
   );
 };
 
 type RoleCellProps = {
-  readonly language: RegistryView["pageContext"]["language"];
+  readonly language: Language;
   readonly listed: ListedRole;
 };
 

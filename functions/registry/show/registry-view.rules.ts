@@ -1,57 +1,21 @@
-import type { SigningCapacity } from "../../../schemas/catalogue/signing-capacities.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import {
-  type Campaign,
-  type Cluster,
-  type Organisation,
-  RoleName,
-  type Season,
-} from "../../../schemas/registry.ts";
+import type { Cluster, Organisation, Season } from "../../../schemas/registry.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
-import { normaliseUnitName, stripTitles } from "../../../schemas/values/normalise-text.ts";
-import type { SetupTask } from "./setup.rules.ts";
 
-/** Data shown on the registry page for a given day. */
-export type RegistryView = {
-  readonly pageContext: PageContext;
-  readonly day: LocalDate;
-  readonly roles: readonly ListedRole[];
-  /** True if more roles match than were loaded. */
-  readonly hasMoreRoles: boolean;
-  readonly filter: RoleFilter;
-  readonly canHandOver: boolean;
-  readonly year: number;
-  readonly years: readonly number[];
-  readonly clusters: readonly Cluster[];
-  /** The previous year's clusters that have not been set up for this year. */
-  readonly missingClusters: readonly Cluster[];
-  readonly alliances: readonly Organisation[];
-  readonly seasons: readonly Season[];
-  readonly campaigns: readonly Campaign[];
-  /** Manually entered regulations. */
-  readonly regulations: readonly VoteRegulation[];
-  /** An administrator's checklist for setting up a new system. */
-  readonly setup: readonly SetupTask[];
-  /** The action just completed, for the success notice. */
-  readonly notice:
-    | "appointed"
-    | "corrected"
-    | "days"
-    | "ended"
-    | "season"
-    | "withdrawn"
-    | undefined;
-  /** Set if a role has just been handed over. */
-  readonly handedOver: HandOverSummary | undefined;
-  /** Proposals awaiting a second approval. */
-  readonly proposals: readonly {
-    readonly proposal: SeatProposal;
-    readonly fromName?: string | undefined;
-  }[];
-  /** Names of the possible approvers of the proposal just sent. */
-  readonly proposalApprovers: readonly string[] | undefined;
+/** The values of the `said` parameter: the action just completed. */
+export const registryNotices = [
+  "appointed",
+  "corrected",
+  "days",
+  "ended",
+  "season",
+  "withdrawn",
+] as const;
+
+/** A proposal awaiting a second approval. */
+export type PendingProposal = {
+  readonly proposal: SeatProposal;
+  readonly fromName?: string | undefined;
 };
 
 /** The successor of a role just handed over, and how much pending work was forwarded. */
@@ -62,36 +26,42 @@ export type HandOverSummary = {
   readonly left: number;
 };
 
-/** One row of the registry's list of roles. */
-export type ListedRole = {
-  readonly role: RoleName;
-  readonly organisationId: string;
-  readonly organisation: string;
-  readonly personId: string;
-  readonly person: string;
-  readonly email: string;
-  readonly from: string;
-  readonly signsAs?: SigningCapacity | undefined;
+/** One year's clusters. */
+export type ClustersView = {
+  readonly year: number;
+  /** The years that can be selected. */
+  readonly years: readonly number[];
+  readonly clusters: readonly Cluster[];
+  /** The previous year's clusters that have not been set up for this year. */
+  readonly missingClusters: readonly Cluster[];
+  readonly alliances: readonly Organisation[];
 };
 
-/** Filter for the list of roles. An empty string matches everything. */
-export type RoleFilter = { readonly search: string; readonly role: RoleName | "" };
+/** Reads the `year` parameter, ignoring an invalid one. */
+export const readYear = (query: URLSearchParams): number | undefined =>
+  /^20\d\d$/.test(query.get("year") ?? "") ? Number(query.get("year")) : undefined;
 
-/** Reads the role filter from a query string, ignoring an unknown role. */
-export const readRoleFilter = (query: URLSearchParams): RoleFilter => {
-  const { data: role } = RoleName.safeParse(query.get("role"));
-  return { search: (query.get("q") ?? "").slice(0, 80), role: role ?? "" };
+/** Returns the year whose clusters new dossiers go to: the open annual season's, or else today's. */
+export const currentClusterYear = (seasons: readonly Season[], day: LocalDate): number =>
+  seasons.find(({ kind, opens, closes }) => kind === "annual" && opens <= day && day <= closes)
+    ?.year ?? Number(day.slice(0, 4));
+
+type ClusterRecords = Pick<ClustersView, "year" | "clusters" | "alliances"> & {
+  readonly day: LocalDate;
+  readonly previousClusters: readonly Cluster[];
+  readonly seasons: readonly Season[];
 };
 
-/**
- * Returns whether a listed role matches a filter, by organisation, holder or email address,
- * ignoring accents.
- */
-export const matchesRoleFilter = (
-  { role, organisation, person, email }: ListedRole,
-  filter: RoleFilter,
-): boolean =>
-  (filter.role === "" || filter.role === role) &&
-  normaliseUnitName(`${organisation} ${person} ${email}`).includes(
-    normaliseUnitName(stripTitles(filter.search)),
-  );
+export const buildClustersView = (records: ClusterRecords): ClustersView => {
+  const { day, year, clusters, previousClusters, seasons, alliances } = records;
+  const thisYear = Number(day.slice(0, 4));
+  // Include next year: units register before it begins, and invitations go to its clusters.
+  const years = new Set([thisYear + 1, thisYear, year, ...seasons.map((season) => season.year)]);
+  return {
+    year,
+    years: [...years].toSorted((a, b) => b - a),
+    clusters,
+    missingClusters: previousClusters.filter(({ id }) => !clusters.some((one) => one.id === id)),
+    alliances,
+  };
+};

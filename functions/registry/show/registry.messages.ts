@@ -4,7 +4,6 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 type RegistryMessages = {
   readonly title: string;
-  readonly lead: string;
   readonly roleNames: Readonly<Record<RoleName, string>>;
   readonly kinds: Readonly<Record<OrganisationKind, string>>;
   readonly seasonKinds: Readonly<Record<SeasonKind, string>>;
@@ -46,10 +45,7 @@ type RegistryMessages = {
     readonly add: (year: number) => string;
     readonly next: (year: number) => string;
   };
-  /** Navigation links at the top of the page. */
   readonly organisations: { readonly title: string; readonly hint: string };
-  readonly newSeason: { readonly title: string; readonly hint: string };
-  readonly hooks: { readonly title: string; readonly hint: string };
   /** Success notices, by the action just completed. */
   readonly notices: Readonly<
     Record<
@@ -122,7 +118,6 @@ type RegistryMessages = {
 export const registryMessages = defineMessages<RegistryMessages>({
   vi: {
     title: "Danh bạ và vai trò",
-    lead: "Ai đang giữ vai trò nào, cụm thi đua của năm, đợt xét và văn bản. Việc đi theo vai trò: khi bàn giao, hồ sơ đang chờ chuyển cả sang người mới.",
     roleNames: {
       officer: "Cán bộ lập hồ sơ",
       reviewer: "Người thẩm định của tỉnh",
@@ -185,14 +180,6 @@ export const registryMessages = defineMessages<RegistryMessages>({
     organisations: {
       title: "Hợp tác xã và đơn vị",
       hint: "Thêm, sửa, tìm đơn vị; ghi thêm người giữ vai trò ở đó.",
-    },
-    newSeason: {
-      title: "Mở đợt xét mới",
-      hint: "Điền sẵn theo đợt gần nhất, dời sang một năm.",
-    },
-    hooks: {
-      title: "Báo cho phần mềm khác",
-      hint: "Phần mềm của cơ quan khác được báo khi một hồ sơ chuyển bước.",
     },
     notices: {
       appointed: {
@@ -288,7 +275,6 @@ export const registryMessages = defineMessages<RegistryMessages>({
   },
   en: {
     title: "People and roles",
-    lead: "Role holders, the year’s clusters, seasons and regulations. Work belongs to the role, and all of it passes to the successor.",
     roleNames: {
       officer: "Nominating officer",
       reviewer: "Provincial reviewer",
@@ -352,11 +338,6 @@ export const registryMessages = defineMessages<RegistryMessages>({
     organisations: {
       title: "Cooperatives and units",
       hint: "Add, correct and find units, and record their role holders.",
-    },
-    newSeason: { title: "Open a new season", hint: "Prefilled from the last one, a year later." },
-    hooks: {
-      title: "Notify other systems",
-      hint: "Other offices’ systems are notified when a nomination advances.",
     },
     notices: {
       appointed: {

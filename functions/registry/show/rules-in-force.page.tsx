@@ -36,7 +36,7 @@ export const RulesInForce = ({ language, day, regulations }: Props) => {
   const groups = Map.groupBy(rules, ({ body, passing, source }) => `${body} ${passing} ${source}`);
   return (
     <>
-      <h3>{messages.title}</h3>
+      <h2>{messages.title}</h2>
       {rules.some(({ confirmed }) => !confirmed) && <p>{messages.hint}</p>}
       <DataTable
         caption={messages.title}

@@ -1,5 +1,6 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { TaskList } from "../../platform/components/task-list.tsx";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { type Task, TaskList } from "../../platform/components/task-list.tsx";
 import type { SetupTask } from "./setup.rules.ts";
 import { setupMessages } from "./setup.messages.ts";
 
@@ -17,23 +18,31 @@ export const SetupChecklist = ({ language, tasks }: Props) => {
     <section aria-labelledby="setup">
       <h2 id="setup">{messages.title}</h2>
       <p>{messages.lead(doneCount, tasks.length)}</p>
-      <TaskList
-        language={language}
-        items={tasks.map(({ name, done: isDone, href, lacking = [], missing = 0 }) => ({
-          title: messages.tasks[name].title,
-          ...(isDone
-            ? { state: "done" as const, stateLabel: messages.done }
-            : {
-                state: "missing" as const,
-                href,
-                hint: [
-                  ...(lacking.length > 0 ? [messages.lacking(lacking)] : []),
-                  ...(missing > 0 ? [messages.missing(missing)] : []),
-                  messages.tasks[name].hint,
-                ].join(" "),
-              }),
-        }))}
-      />
+      <TaskList language={language} items={tasks.map((task) => toListItem(task, language))} />
     </section>
   );
+};
+
+const toListItem = (task: SetupTask, language: Language): Task => {
+  const { name, href, coverage, opens, lacking = [], outside = [], missing = 0 } = task;
+  const messages = setupMessages[language];
+  const { title, hint } = messages.tasks[name];
+  const covered = coverage && messages.coverage(coverage.year, coverage.inClusters, coverage.all);
+  if (task.done) return { title, hint: covered, state: "done", stateLabel: messages.done };
+  if (opens !== undefined)
+    return {
+      title,
+      href,
+      hint: messages.opens(formatShortDate(opens)),
+      state: "waiting",
+      stateLabel: messages.notOpen,
+    };
+  const hints = [
+    covered,
+    outside.length > 0 && messages.outside(outside),
+    lacking.length > 0 && messages.lacking(lacking),
+    missing > 0 && messages.missing(missing),
+    hint,
+  ];
+  return { title, href, hint: hints.filter(Boolean).join(" "), state: "missing" };
 };

@@ -15,8 +15,16 @@ export const setupMessages = defineMessages({
     lead: (done: number, all: number) =>
       `Đã xong ${done} trên ${all} việc. Làm lần lượt từ trên xuống; mỗi dòng tự đổi khi danh bạ đã có. Xong hết thì bảng này không hiện nữa.`,
     done: "Đã xong",
+    notOpen: "Chưa đến ngày",
     lacking: (names: readonly string[]) =>
       `Còn thiếu người ở: ${formatNameList(names, (count) => `và ${count} nơi khác`)}.`,
+    coverage: (year: number, inClusters: number, all: number) =>
+      inClusters === 0
+        ? `Năm ${year} chưa có cụm nào.`
+        : `Năm ${year}: ${inClusters} trên ${all} liên minh đã thuộc cụm.`,
+    outside: (names: readonly string[]) =>
+      `Đã có người thẩm định mà chưa thuộc cụm nào: ${formatNameList(names, (count) => `và ${count} nơi khác`)}.`,
+    opens: (day: string) => `Đợt xét đã lập; từ ${day} mới nhận hồ sơ.`,
     missing: (people: number) => `Còn thiếu ${people} người.`,
     tasks: {
       "own-name": {
@@ -31,7 +39,7 @@ export const setupMessages = defineMessages({
       },
       clusters: {
         title: "Cụm thi đua của năm",
-        hint: "Các Liên minh HTX tỉnh cùng bình xét với nhau.",
+        hint: "Cụm bình xét được khi tỉnh cụm trưởng có người mở phiên.",
       },
       alliances: {
         title: "Người thẩm định và bình xét của mỗi tỉnh trong cụm",
@@ -60,8 +68,16 @@ export const setupMessages = defineMessages({
     lead: (done: number, all: number) =>
       `${done} of ${all} tasks are done. Work from top to bottom; each line updates automatically once it is recorded. This list disappears when everything is done.`,
     done: "Done",
+    notOpen: "Not open yet",
     lacking: (names: readonly string[]) =>
       `Role holders are missing at: ${formatNameList(names, (count) => `and ${count} others`)}.`,
+    coverage: (year: number, inClusters: number, all: number) =>
+      inClusters === 0
+        ? `${year} has no cluster yet.`
+        : `${year}: ${inClusters} of ${all} alliances belong to a cluster.`,
+    outside: (names: readonly string[]) =>
+      `These have a reviewer but no cluster: ${formatNameList(names, (count) => `and ${count} others`)}.`,
+    opens: (day: string) => `The season is set up and takes dossiers from ${day}.`,
     missing: (people: number) => `${people} more ${people === 1 ? "person" : "people"}.`,
     tasks: {
       "own-name": {
@@ -76,7 +92,7 @@ export const setupMessages = defineMessages({
       },
       clusters: {
         title: "Clusters of the year",
-        hint: "The provincial alliances that vote together.",
+        hint: "A cluster can vote once its leading province has a voter to open the session.",
       },
       alliances: {
         title: "Reviewers and voters of each province in a cluster",

@@ -1,25 +1,22 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type {
-  Cluster,
-  Organisation,
-  Person,
-  PersonRole,
-  RoleName,
-  Season,
-} from "../../../schemas/registry.ts";
+import type { Organisation, Person, Season } from "../../../schemas/registry.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
+import { isListedOrganisation } from "../../platform/pure/join-status.ts";
+import {
+  appointUrl,
+  findUnstaffedAlliances,
+  isSeatHeld,
+  type Staffing,
+} from "./vacancies.rules.ts";
 
 /** The registry data from which a new system's setup progress is derived. */
-export type SetupState = {
-  readonly today: LocalDate;
-  /** Current holders of every role except officer, of which there are tens of thousands. */
-  readonly holders: readonly { readonly role: PersonRole }[];
-  readonly hasOfficer: boolean;
-  /** This year's clusters, or last year's until new ones exist. */
-  readonly clusters: readonly Cluster[];
-  /** The members of those clusters. */
-  readonly alliances: readonly Organisation[];
+export type SetupState = Staffing & {
+  /** The year of `clusters`. */
+  readonly year: number;
+  /** The units that have an officer today, or `many` if there are too many to read. */
+  readonly officers: readonly Organisation[] | "many";
   readonly seasons: readonly Season[];
   /** The administrator viewing the checklist. */
   readonly administrator: Person;
@@ -28,7 +25,7 @@ export type SetupState = {
   readonly sampleSeal: boolean;
 };
 
-/** A setup task to complete before nominations can be accepted and decided. */
+/** A setup task. It is done only when the work that depends on it can begin today. */
 export type SetupTask = {
   readonly name:
     | "own-name"
@@ -42,34 +39,34 @@ export type SetupTask = {
     | "help-line"
     | "season";
   readonly done: boolean;
-  readonly href: string;
+  /** Omitted while the task depends on an earlier one. */
+  readonly href?: string | undefined;
   /** Names of the alliances that lack a role holder. */
   readonly lacking?: readonly string[];
   /** Number of people still needed, for a task that needs several. */
   readonly missing?: number;
+  /** How many of the alliances in force belong to a cluster of the year. */
+  readonly coverage?: { readonly year: number; readonly inClusters: number; readonly all: number };
+  /** Names of the alliances that review dossiers but belong to no cluster. */
+  readonly outside?: readonly string[];
+  /** The first day of the season that has yet to open. */
+  readonly opens?: LocalDate;
 };
-
-const appointUrl = (organisationId: string, ...roles: readonly RoleName[]): string =>
-  `/registry/organisations/${organisationId}/people?${roles.map((role) => `role=${role}`).join("&")}`;
 
 /** Returns every setup task in the recommended order, with its status and the URL of its page. */
 export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
-  const { today, holders, clusters, alliances, seasons, administrator } = state;
-  const countHolders = (role: RoleName, organisationId?: string) =>
-    holders.filter(
-      ({ role: seat }) =>
-        seat.role === role &&
-        (organisationId === undefined || seat.organisationId === organisationId),
-    ).length;
+  const { seats, clusters, administrator } = state;
+  const isHeld = (role: "chairman" | "council-chair" | "desk") =>
+    isSeatHeld(seats, role, nationalAllianceId);
   const singleHolderTask = (name: "chairman" | "desk"): SetupTask => ({
     name,
-    done: countHolders(name) > 0,
+    done: isHeld(name),
     href: appointUrl(nationalAllianceId, name),
   });
-  const hasChair = countHolders("council-chair") > 0;
+  const hasChair = isHeld("council-chair");
   // A chair who is also a member has only one ballot.
   const council = new Set(
-    holders.flatMap(({ role: { role, personId } }) =>
+    seats.flatMap(({ role, personId }) =>
       role === "council-chair" || role === "council-member" ? [personId] : [],
     ),
   );
@@ -77,16 +74,7 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
     sessionRules.minVotersForSecrecy - council.size,
     hasChair ? 0 : 1,
   );
-  const unstaffed = alliances
-    .map(({ id, name }) => ({
-      id,
-      name,
-      roles: (["reviewer", "cluster-voter"] as const).filter(
-        (role) => countHolders(role, id) === 0,
-      ),
-    }))
-    .filter(({ roles }) => roles.length > 0);
-  const year = today.slice(0, 4);
+  const unstaffed = findUnstaffedAlliances(state);
   const [first] = unstaffed;
   return [
     // The first administrator's name is their email address until they enter one.
@@ -103,26 +91,78 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
       missing: missingMembers,
       href: appointUrl(nationalAllianceId, hasChair ? "council-member" : "council-chair"),
     },
-    { name: "clusters", done: clusters.length > 0, href: `/registry/clusters/${year}/new` },
+    buildClustersTask(state),
     {
       name: "alliances",
-      done: alliances.length > 0 && unstaffed.length === 0,
-      href: first ? appointUrl(first.id, ...first.roles) : "/registry/organisations",
+      done: clusters.length > 0 && unstaffed.length === 0,
+      href: first && appointUrl(first.id, ...first.roles),
       lacking: unstaffed.map(({ name }) => name),
     },
-    { name: "officers", done: state.hasOfficer, href: "/registry/organisations/new" },
+    buildOfficersTask(state),
     { name: "seal", done: !state.sampleSeal, href: "/registry/operation#seal" },
     {
       name: "help-line",
       done: !isSampleHelpLine(state.helpLine),
       href: "/registry/operation#help-line",
     },
-    {
-      name: "season",
-      done: seasons.length > 0,
-      href: "/registry/seasons/new",
-    },
+    buildSeasonTask(state),
   ];
+};
+
+/**
+ * Every installation starts with some clusters, so their existence proves nothing. A cluster can
+ * work once its leader has a voter to open the vote, and a province's dossiers need a cluster.
+ */
+const buildClustersTask = (state: SetupState): SetupTask => {
+  const { day, year, seats, clusters } = state;
+  const alliances = state.alliances.filter((alliance) => isInForce(alliance, day));
+  const others = alliances.filter(
+    ({ id }) => !clusters.some(({ members }) => members.includes(id)),
+  );
+  const outside = others.filter(({ id }) => isSeatHeld(seats, "reviewer", id));
+  const leaders = findUnstaffedAlliances(state).filter(
+    ({ id, roles }) =>
+      roles.includes("cluster-voter") && clusters.some(({ leader }) => leader === id),
+  );
+  const [leader] = leaders;
+  return {
+    name: "clusters",
+    done: clusters.length > 0 && outside.length === 0 && !leader,
+    href: leader ? appointUrl(leader.id, ...leader.roles) : `/registry/clusters?year=${year}`,
+    coverage: { year, inClusters: alliances.length - others.length, all: alliances.length },
+    lacking: leaders.map(({ name }) => name),
+    outside: outside.map(({ name }) => name),
+  };
+};
+
+/** An officer can submit once the unit is confirmed and its province has a reviewer. */
+const buildOfficersTask = ({ day, officers, alliances, seats }: SetupState): SetupTask => {
+  if (officers === "many") return { name: "officers", done: true };
+  const units = officers.filter((unit) => isListedOrganisation(unit) && isInForce(unit, day));
+  const unreviewed = alliances.filter(
+    (alliance) =>
+      isInForce(alliance, day) &&
+      units.some(({ province }) => province === alliance.province) &&
+      !isSeatHeld(seats, "reviewer", alliance.id),
+  );
+  const [first] = unreviewed;
+  const hasApplicant = officers.some(({ joining }) => joining && !joining.answer);
+  const unitsUrl = hasApplicant ? "/registry/organisations" : "/registry/organisations/new";
+  return {
+    name: "officers",
+    done: units.some(({ province }) => !unreviewed.some((one) => one.province === province)),
+    href: first ? appointUrl(first.id, "reviewer") : unitsUrl,
+    lacking: unreviewed.map(({ name }) => name),
+  };
+};
+
+const buildSeasonTask = ({ day, seasons }: SetupState): SetupTask => {
+  const [next] = seasons
+    .filter(({ closes }) => day <= closes)
+    .toSorted((a, b) => a.opens.localeCompare(b.opens));
+  if (!next) return { name: "season", done: false, href: "/registry/seasons/new" };
+  if (next.opens <= day) return { name: "season", done: true };
+  return { name: "season", done: false, href: `/registry/seasons/${next.id}`, opens: next.opens };
 };
 
 /** Returns whether the help line is unset or still the sample number. */

@@ -1,109 +1,134 @@
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { type Organisation, RoleName } from "../../../schemas/registry.ts";
+import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
-import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
-import { filterOpenProposals } from "../proposal-state.ts";
 import { findSecondApprovers } from "../second-approval.ts";
-import { pendingSetupChecklist, canSeeSetupTasks } from "./open-tasks.rules.ts";
+import { loadCalendar } from "./load-calendar.ts";
+import { loadPendingProposals } from "./load-proposals.ts";
+import { loadRoles } from "./load-roles.ts";
+import { canSeeSetupTasks, pendingSetupChecklist } from "./open-tasks.rules.ts";
+import { selectListPage } from "./paging.rules.ts";
+import { RegistrySearchPage } from "./registry-search.page.tsx";
 import {
-  matchesRoleFilter,
+  buildClustersView,
+  currentClusterYear,
   type HandOverSummary,
-  type ListedRole,
-  readRoleFilter,
-  type RegistryView,
-  type RoleFilter,
+  readYear,
+  registryNotices,
 } from "./registry-view.rules.ts";
-import { RoleSearchPage, RegistryPage } from "./registry.page.tsx";
+import { RegistryPage } from "./registry.page.tsx";
+import { readRoleFilter } from "./role-filter.rules.ts";
+import type { SetupState } from "./setup.rules.ts";
 
 const dependencies = [providers.clock, providers.registry, providers.seatChanges];
+type RegistryDeps = DepsFrom<typeof dependencies>;
 
-/** Shows the registry overview to the desk. Administrators also get links to hand roles over. */
+/** Shows the desk the registry's start page, or the results of its search. */
 export const showRegistry =
-  (deps: DepsFrom<typeof dependencies>) =>
-  async ({ pageContext, viewer, query }: SignedInRequest): Promise<Reply> => {
-    if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may view the registry");
-    const { registry, clock } = deps;
-    const day = toLocalDate(clock.now());
-    const filter = readRoleFilter(query);
-    const canHandOver = findViewerSeat(viewer, ["administrator"]) !== undefined;
-    if (filter.search.trim() !== "" || filter.role !== "") {
-      const { roles, moreRoles: hasMoreRoles } = await loadRoles(registry, filter, day);
-      return htmlReply(RoleSearchPage({ pageContext, roles, hasMoreRoles, filter, canHandOver }));
-    }
-    const thisYear = Number(day.slice(0, 4));
-    const year = /^20\d\d$/.test(query.get("year") ?? "") ? Number(query.get("year")) : thisYear;
-    const skipSetup = year !== thisYear || !canSeeSetupTasks(pageContext);
-    const [
-      [seasons, campaigns],
-      proposals,
-      roleList,
-      clusters,
-      previousClusters,
-      regulations,
-      hasOfficer,
-    ] = await Promise.all([
-      loadSeasonsAndCampaigns(registry),
-      loadPendingProposals(deps),
-      loadRoles(registry, filter, day),
-      registry.listClusters(year),
-      registry.listClusters(year - 1),
-      registry.listRegulations(),
-      skipSetup || registry.wasRoleEverHeld("officer"),
-    ]);
-    const { roles, moreRoles: hasMoreRoles, officeHolders, bodies: alliances } = roleList;
-    // Include next year: units register before it begins, and invitations go to its clusters.
-    const candidateYears = [thisYear + 1, thisYear, year, ...seasons.map((season) => season.year)];
-    const years = [...new Set(candidateYears)].toSorted((a, b) => b - a);
-    const missingClusters = previousClusters.filter(
-      ({ id }) => !clusters.some((cluster) => cluster.id === id),
-    );
-    const latest = clusters.length > 0 ? clusters : previousClusters;
-    const members = latest.flatMap((cluster) => cluster.members);
-    const setup = skipSetup
-      ? []
-      : pendingSetupChecklist(pageContext, {
-          today: day,
-          holders: officeHolders,
-          hasOfficer,
-          clusters: latest,
-          seasons,
-          alliances: alliances.filter(({ id }) => members.includes(id)),
-        });
-    return htmlReply(
-      RegistryPage({
-        pageContext,
-        day,
-        roles,
-        hasMoreRoles,
-        filter,
-        canHandOver,
-        year,
-        years,
-        clusters,
-        missingClusters,
-        alliances,
-        seasons,
-        campaigns,
-        regulations,
-        setup,
-        notice: (["appointed", "corrected", "days", "ended", "season", "withdrawn"] as const).find(
-          (value) => value === query.get("said"),
-        ),
-        handedOver: await loadHandOverSummary(deps, query),
-        proposals,
-        proposalApprovers: await loadApproverNames(deps, proposals, query.get("proposed")),
-      }),
-    );
+  (deps: RegistryDeps) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    if (!findDeskSeat(request.viewer)) throw new Forbidden("Only the desk may view the registry");
+    const { search, role } = readRoleFilter(request.query);
+    const show = search === "" && role === "" ? showStartPage : showSearchResults;
+    return show(deps, request, toLocalDate(deps.clock.now()));
   };
+
+const showSearchResults = async (
+  { registry }: RegistryDeps,
+  { pageContext, query }: SignedInRequest,
+  day: LocalDate,
+): Promise<Reply> => {
+  const filter = readRoleFilter(query);
+  const [{ roles, hasMoreRoles, alliances }, found] = await Promise.all([
+    loadRoles(registry, filter, day),
+    filter.role === "" ? registry.searchAllUnits(filter.search) : undefined,
+  ]);
+  return htmlReply(
+    RegistrySearchPage({
+      pageContext,
+      filter,
+      roles: selectListPage(roles, query),
+      hasMoreRoles,
+      unitSearch: found && {
+        units: found.units.filter((unit) => isListedOrganisation(unit) && isInForce(unit, day)),
+        hasMore: found.hasMore,
+        alliances: alliances.filter((alliance) => isInForce(alliance, day)),
+      },
+    }),
+  );
+};
+
+const showStartPage = async (
+  deps: RegistryDeps,
+  { pageContext, query }: SignedInRequest,
+  day: LocalDate,
+): Promise<Reply> => {
+  const { registry } = deps;
+  const requestedYear = readYear(query);
+  const showsSetup = canSeeSetupTasks(pageContext);
+  const loadClusters = async () => {
+    const currentYear = currentClusterYear(await registry.listSeasons(), day);
+    const year = requestedYear ?? currentYear;
+    const [clusters, previousClusters] = await Promise.all([
+      registry.listClusters(year),
+      requestedYear === undefined ? [] : registry.listClusters(year - 1),
+    ]);
+    return { year, clusters, previousClusters, isCurrentYear: year === currentYear };
+  };
+  const [calendar, ofYear, proposals, seats, alliances, regulations, legalChanges, officers] =
+    await Promise.all([
+      loadCalendar(registry),
+      loadClusters(),
+      loadPendingProposals(deps),
+      registry.listNonOfficerSeats(day),
+      registry.listAlliances(),
+      registry.listRegulations(),
+      registry.listLegalChanges(),
+      showsSetup ? loadOfficerUnits(registry, day) : undefined,
+    ]);
+  const facts = { ...calendar, ...ofYear, day, seats, alliances };
+  const sent = proposals.find(({ proposal }) => proposal.id === query.get("proposed"));
+  const approvers = sent ? await findSecondApprovers(deps)(sent.proposal) : [];
+  return htmlReply(
+    RegistryPage({
+      pageContext,
+      facts: {
+        ...facts,
+        regulations,
+        legalRegister: buildLegalRegister(legalChanges),
+        proposalCount: proposals.length,
+      },
+      selectedYear: requestedYear === undefined ? undefined : buildClustersView(facts),
+      setup:
+        officers && ofYear.isCurrentYear
+          ? pendingSetupChecklist(pageContext, { ...facts, officers })
+          : [],
+      notice: registryNotices.find((value) => value === query.get("said")),
+      handedOver: await loadHandOverSummary(deps, query),
+      proposed: sent && { ...sent, approvers: approvers.map(({ person }) => person.name) },
+    }),
+  );
+};
+
+/** A registry with this many officers is past its first cooperative, so no more are read. */
+const maxOfficersRead = 25;
+
+const loadOfficerUnits = async (
+  registry: Deps["registry"],
+  day: LocalDate,
+): Promise<SetupState["officers"]> => {
+  const seats = await registry.listFirstSeatsByRole("officer", maxOfficersRead);
+  if (seats.length >= maxOfficersRead) return "many";
+  const ids = seats.filter((seat) => isInForce(seat, day)).map((seat) => seat.organisationId);
+  return registry.findOrganisations([...new Set(ids)]);
+};
 
 /**
  * Reads the summary of a completed hand-over from the query string. The name is loaded from the
@@ -121,90 +146,6 @@ const loadHandOverSummary = async (
   };
   if (!person) return undefined;
   return { name: person.name, asked: readCount("asked"), left: readCount("left") };
-};
-
-const loadSeasonsAndCampaigns = async (registry: Deps["registry"]) => {
-  const seasons = await registry.listSeasons();
-  return [seasons, await registry.findCampaignsForSeasons(seasons)] as const;
-};
-
-const loadPendingProposals = async (
-  deps: DepsFrom<typeof dependencies>,
-): Promise<RegistryView["proposals"]> => {
-  const { registry, seatChanges } = deps;
-  const open = await filterOpenProposals(deps, await seatChanges.listPending());
-  const people = await registry.findPeople(open.flatMap(({ from = [] }) => from));
-  return open.map((proposal) => {
-    const { from } = proposal;
-    const fromName = people.find(({ id }) => id === from)?.name ?? from;
-    return from === undefined ? { proposal } : { proposal, fromName };
-  });
-};
-
-/** Loads the names of the possible approvers of the pending proposal with the given id. */
-const loadApproverNames = async (
-  deps: Pick<Deps, "clock" | "registry">,
-  proposals: RegistryView["proposals"],
-  id: string | null,
-): Promise<string[] | undefined> => {
-  const match = proposals.find(({ proposal }) => proposal.id === id);
-  if (!match) return undefined;
-  return (await findSecondApprovers(deps)(match.proposal)).map(({ person }) => person.name);
-};
-
-/**
- * Loads the current role holders and their organisations. Officers number in the tens of thousands,
- * so they are loaded only by name search.
- */
-const loadRoles = async (registry: Deps["registry"], filter: RoleFilter, day: LocalDate) => {
-  const { role, search } = filter;
-  const searchesOfficers = (role === "" || role === "officer") && search.trim() !== "";
-  const [officeHolders, officers, alliances, national] = await Promise.all([
-    role === "officer" ? [] : registry.listNonOfficerHolders(day),
-    searchesOfficers ? registry.searchOfficers(search, day) : { holders: [], hasMore: false },
-    registry.listAlliances(),
-    registry.findOrganisations([nationalAllianceId]),
-  ]);
-  const holders = [...officeHolders, ...officers.holders];
-  const known = [...alliances, ...national];
-  const missingIds = holders
-    .map(({ role: { organisationId } }) => organisationId)
-    .filter((id) => !known.some((organisation) => organisation.id === id));
-  const extraOrganisations =
-    missingIds.length > 0 ? await registry.findOrganisations(missingIds) : [];
-  const bodies = [...known, ...extraOrganisations];
-  const roles = toListedRoles(holders, bodies, filter);
-  return { officeHolders, bodies, roles, moreRoles: officers.hasMore };
-};
-
-/** Builds the filtered rows of the role list, sorted by role and then by organisation. */
-const toListedRoles = (
-  holders: readonly SeatHolder[],
-  bodies: readonly Organisation[],
-  filter: RoleFilter,
-): ListedRole[] => {
-  const names = new Map(bodies.map(({ id, name }) => [id, name]));
-  const unconfirmedIds = new Set(
-    bodies.filter((organisation) => !isListedOrganisation(organisation)).map(({ id }) => id),
-  );
-  return holders
-    .filter(({ role }) => !unconfirmedIds.has(role.organisationId))
-    .map(({ person, role }) => ({
-      role: role.role,
-      organisationId: role.organisationId,
-      organisation: names.get(role.organisationId) ?? "",
-      personId: person.id,
-      person: person.name,
-      email: person.email,
-      from: role.from,
-      signsAs: role.signsAs,
-    }))
-    .filter((listed) => matchesRoleFilter(listed, filter))
-    .toSorted(
-      (a, b) =>
-        RoleName.options.indexOf(b.role) - RoleName.options.indexOf(a.role) ||
-        a.organisation.localeCompare(b.organisation, "vi"),
-    );
 };
 
 export const handler = page({

@@ -15,6 +15,7 @@ import { editOrganisation } from "../../../functions/registry/organisations/edit
 import { listOrganisations } from "../../../functions/registry/organisations/list-organisations.ts";
 import { enterRegulation } from "../../../functions/registry/regulate/enter-regulation.ts";
 import { openSeason } from "../../../functions/registry/season/open-season.ts";
+import { showSubject } from "../../../functions/registry/show/show-subject.ts";
 import { showRegistry } from "../../../functions/registry/show/show-registry.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "../../support/a-request.ts";
@@ -101,6 +102,7 @@ const pageLoaders = (
   lists: ReturnType<typeof registrySheetDriver>,
 ): Readonly<Record<string, () => Promise<unknown>>> => ({
   registry: () => showRegistry(deps)(aSignedInRequest(signedInAs("desk"))),
+  "registry, role holders": () => showSubject(deps)(adminRequest({ params: { subject: "roles" } })),
   "registry, an officer": () => pages.registry("q=Y+0007+L%E1%BB%A5a"),
   "registry, officers of one name": () => pages.registry("q=lua"),
   list: () => pages.list(),

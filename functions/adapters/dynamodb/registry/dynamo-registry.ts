@@ -31,7 +31,7 @@ import {
   buildOrganisationWrite,
   SeatListRow,
 } from "./registry-writes.ts";
-import { searchSeatsByName } from "./search-seats.ts";
+import { searchSeatsByName, searchUnitsByName } from "./search-seats.ts";
 import { createUnitNameMethods } from "./unit-names.ts";
 import type { WorkTable } from "../work-table.ts";
 import { createLegalChangeMethods } from "./dynamo-legal-changes.ts";
@@ -145,6 +145,9 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     listHoldersByOrganisation: async (id, day) =>
       attachPeople((await listSeatsByOrganisation(id)).filter((role) => isInForce(role, day))),
     listSeatsByOrganisation,
+    searchAllUnits: (name) => searchUnitsByName(table, name),
+    listFirstSeatsByRole: async (role, limit) =>
+      (await table.query(PersonRole, { ...buildRoleQuery(role), limit })).items,
     wasRoleEverHeld: async (role) => {
       const hasRows = async (query: Parameters<typeof table.query>[1]) =>
         (await table.query(PersonRole, { ...query, limit: 1 })).items.length > 0;

@@ -28,3 +28,12 @@ export const searchSeatsByName = async (table: WorkTable, name: string) => {
   ]);
   return { seats: seats.flat(), people, more: Math.max(people.length, units.length) > maxMatches };
 };
+
+const maxUnits = 10;
+
+/** Finds the first few organisations whose name ends with the text. */
+export const searchUnitsByName = async (table: WorkTable, name: string) => {
+  const query = buildNameQuery("UNITS", name);
+  const units = query ? await table.queryAll(Organisation, query, maxUnits + 1) : [];
+  return { units: units.slice(0, maxUnits), hasMore: units.length > maxUnits };
+};

@@ -65,8 +65,11 @@ describe("opening the registration of a campaign", () => {
     const early = await launch({ ...form, year: "2023", until: "2023-02-28" });
     const toClusters = "/registry?year=2023#clusters";
     expect(early.links.map(({ href }) => href)).toContain(toClusters);
-    const registry = parsePage(await showRegistry(deps)(aSignedInRequest(signedInAs("desk"))));
-    expect(registry.links.map(({ href }) => href)).toContain(toClusters);
+    const query = new URLSearchParams("year=2023");
+    const registry = parsePage(
+      await showRegistry(deps)(aSignedInRequest(signedInAs("desk"), { query })),
+    );
+    expect(registry.links.map(({ href }) => href)).toContain("/registry/clusters/2023/new");
     expect(await deps.registry.listCampaignYears()).toEqual([]);
     expect(deps.mails).toEqual([]);
     await launch(form);

@@ -156,7 +156,7 @@ describe("handing a role over", () => {
   });
 });
 
-const showRegistryPage = (path = "/registry", viewer = admin) =>
+const showRegistryPage = (path: string, viewer = admin) =>
   showRegistry(deps)(
     aSignedInRequest(viewer, { path, query: new URLSearchParams(path.split("?")[1]) }),
   );
@@ -176,10 +176,12 @@ describe("the registry", () => {
   });
 
   it("offers handovers only to an administrator, and is forbidden to officers", async () => {
-    expect(String((await showRegistryPage()).body)).toContain(
+    expect(String((await showRegistryPage("/registry?role=reviewer")).body)).toContain(
       "/registry/roles/lm-kon-tum/reviewer",
     );
-    const seen = String((await showRegistryPage("/registry", signedInAs("desk"))).body);
+    const seen = String(
+      (await showRegistryPage("/registry?role=reviewer", signedInAs("desk"))).body,
+    );
     expect(seen).not.toContain("/registry/roles/");
     await expect(showRegistryPage("/registry", signedInAs("hoa"))).rejects.toMatchObject({
       name: "Forbidden",

@@ -1,0 +1,13 @@
+import type { Campaign, Season } from "../../../schemas/registry.ts";
+import type { Deps } from "../../ports/deps.ts";
+
+type Calendar = { readonly seasons: readonly Season[]; readonly campaigns: readonly Campaign[] };
+
+/** Loads all seasons, and the campaigns that have a season or have been launched. */
+export const loadCalendar = async (registry: Deps["registry"]): Promise<Calendar> => {
+  const [seasons, years] = await Promise.all([
+    registry.listSeasons(),
+    registry.listCampaignYears(),
+  ]);
+  return { seasons, campaigns: await registry.findCampaignsForSeasons([...seasons, ...years]) };
+};

@@ -1,0 +1,79 @@
+import type { Language, LocalDate } from "../../../schemas/primitives.ts";
+import type { Campaign, Season } from "../../../schemas/registry.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { ValidityCell } from "../validity-cell.page.tsx";
+import { registryMessages } from "./registry.messages.ts";
+
+type SeasonsProps = {
+  readonly language: Language;
+  readonly seasons: readonly Season[];
+  readonly campaigns: readonly Campaign[];
+};
+
+/** Renders seasons with their dates and campaigns. */
+export const SeasonsTable = ({ language, seasons, campaigns }: SeasonsProps) => {
+  const registryText = registryMessages[language];
+  const messages = registryText.seasons;
+  const campaignName = (id: string) => campaigns.find((campaign) => campaign.id === id)?.name ?? "";
+  return (
+    <DataTable
+      caption={messages.title}
+      captionHidden
+      columns={[
+        { key: "name", title: messages.name },
+        { key: "kind", title: messages.kind },
+        { key: "days", title: messages.days },
+        { key: "campaign", title: messages.campaign },
+        { key: "act", title: registryText.roles.act },
+      ]}
+      rows={seasons.map(({ id, name, kind, opens, closes, campaignId, daysPublished }) => ({
+        name,
+        kind: registryText.seasonKinds[kind],
+        days: messages.between(formatShortDate(opens), formatShortDate(closes)),
+        campaign: campaignName(campaignId),
+        act: (
+          <div class="row-acts">
+            {daysPublished !== undefined && (
+              <a href={`/nominees#${id}`}>
+                {messages.published}
+                <span class="hidden"> – {name}</span>
+              </a>
+            )}
+            <a href={`/registry/seasons/${id}`}>
+              {messages.changeDates}
+              <span class="hidden"> – {name}</span>
+            </a>
+            <a href={`/registry/seasons/new?like=${id}`}>
+              {messages.again}
+              <span class="hidden"> – {name}</span>
+            </a>
+          </div>
+        ),
+      }))}
+      empty={messages.none}
+    />
+  );
+};
+
+type CampaignsProps = Omit<SeasonsProps, "seasons"> & { readonly day: LocalDate };
+
+/** Renders campaigns with their validity on `day`. */
+export const CampaignsTable = ({ language, day, campaigns }: CampaignsProps) => {
+  const registryText = registryMessages[language];
+  return (
+    <DataTable
+      caption={registryText.campaigns.title}
+      captionHidden
+      columns={[
+        { key: "name", title: registryText.campaigns.name },
+        { key: "validity", title: registryText.validity },
+      ]}
+      rows={campaigns.map((campaign) => ({
+        name: campaign.name,
+        validity: <ValidityCell language={language} validity={campaign} day={day} />,
+      }))}
+      empty={registryText.campaigns.none}
+    />
+  );
+};

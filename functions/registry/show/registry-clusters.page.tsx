@@ -1,0 +1,84 @@
+import type { Language } from "../../../schemas/primitives.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { scaleMessages } from "../scale/scale.messages.ts";
+import type { ClustersView } from "./registry-view.rules.ts";
+import { registryMessages } from "./registry.messages.ts";
+import { subjectMessages } from "./subjects.messages.ts";
+
+type Props = { readonly language: Language; readonly view: ClustersView };
+
+/** Renders one year's clusters with their leaders and members. */
+export const RegistryClusters = ({
+  language,
+  view: { year, years, clusters, missingClusters, alliances },
+}: Props) => {
+  const messages = registryMessages[language].clusters;
+  const nameOf = (id: string | undefined) =>
+    alliances.find((alliance) => alliance.id === id)?.name ?? "";
+  const hasDeputies = clusters.some(({ deputy }) => deputy !== undefined);
+  const otherYears = years.filter((other) => other !== year);
+  return (
+    <section aria-labelledby="clusters">
+      <h2 id="clusters">{messages.title(year)}</h2>
+      <DataTable
+        caption={messages.title(year)}
+        captionHidden
+        columns={[
+          { key: "name", title: messages.name },
+          { key: "leader", title: messages.leader },
+          ...(hasDeputies ? [{ key: "deputy" as const, title: messages.deputy }] : []),
+          { key: "members", title: messages.members },
+        ]}
+        rows={clusters.map(({ id: cluster, name, leader, deputy, members }) => ({
+          name: (
+            <>
+              <a href={`/registry/clusters/${year}/${cluster}`}>{name}</a>
+              <br />
+              <a href={`/registry/clusters/${year}/${cluster}/scale`}>
+                {scaleMessages[language].title(year)}
+              </a>
+            </>
+          ),
+          leader: nameOf(leader),
+          deputy: nameOf(deputy),
+          members: (
+            <details>
+              <summary>{subjectMessages[language].allianceCount(members.length)}</summary>
+              <ul>
+                {members.map((id) => (
+                  <li>{nameOf(id)}</li>
+                ))}
+              </ul>
+            </details>
+          ),
+        }))}
+        empty={messages.none}
+      />
+      {missingClusters.length > 0 && (
+        <>
+          <p>{messages.again(year - 1)}</p>
+          <ul>
+            {missingClusters.map(({ id, name }) => (
+              <li>
+                <a href={`/registry/clusters/${year}/${id}`}>{name}</a>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <p>
+        <a href={`/registry/clusters/${year}/new`}>{messages.add(year)}</a>
+      </p>
+      {otherYears.length > 0 && (
+        <p>
+          {messages.otherYears}{" "}
+          {otherYears.map((other) => (
+            <>
+              <a href={`/registry/clusters?year=${other}`}>{other}</a>{" "}
+            </>
+          ))}
+        </p>
+      )}
+    </section>
+  );
+};

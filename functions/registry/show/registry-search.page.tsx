@@ -1,0 +1,92 @@
+import type { Language } from "../../../schemas/primitives.ts";
+import type { Organisation } from "../../../schemas/registry.ts";
+import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { TextField } from "../../platform/components/field.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { RoleFilterForm, type RolesProps, RolesTable } from "./registry-roles.page.tsx";
+import { registryMessages } from "./registry.messages.ts";
+import { SubjectLayout } from "./subject-layout.page.tsx";
+import { subjectMessages } from "./subjects.messages.ts";
+
+type FormProps = { readonly language: Language; readonly search: string };
+
+/** Renders the one search for people, units and roles. */
+export const RegistrySearchForm = ({ language, search }: FormProps) => {
+  const { label, hint, submit } = subjectMessages[language].search;
+  return (
+    <form class="find" method="get" action="/registry" role="search">
+      <TextField
+        language={language}
+        name="q"
+        label={label}
+        hint={hint}
+        type="search"
+        value={search}
+        maxlength={80}
+      />
+      <Button kind="secondary">{submit}</Button>
+    </form>
+  );
+};
+
+type UnitSearch = {
+  readonly units: readonly Organisation[];
+  readonly hasMore: boolean;
+  /** All alliances in force, to recognise the name of a province. */
+  readonly alliances: readonly Organisation[];
+};
+
+/** `unitSearch` is unset if the search is limited to a role. */
+type Props = RolesProps & { readonly unitSearch: UnitSearch | undefined };
+
+/** Renders the role holders and units that match a search. */
+export const RegistrySearchPage = (props: Props) => {
+  const { pageContext, filter, unitSearch } = props;
+  const { language } = pageContext;
+  const messages = subjectMessages[language];
+  return (
+    <SubjectLayout pageContext={pageContext} title={messages.search.title}>
+      {unitSearch ? (
+        <RegistrySearchForm language={language} search={filter.search} />
+      ) : (
+        <RoleFilterForm {...props} />
+      )}
+      <section aria-labelledby="roles">
+        <h2 id="roles">{messages.titles.roles}</h2>
+        <RolesTable {...props} />
+      </section>
+      {unitSearch && <FoundUnits language={language} search={filter.search} {...unitSearch} />}
+    </SubjectLayout>
+  );
+};
+
+const FoundUnits = ({ language, search, units, hasMore, alliances }: FormProps & UnitSearch) => {
+  const messages = subjectMessages[language].search;
+  const { kinds } = registryMessages[language];
+  const listUrl = (name: string, value: string) =>
+    `/registry/organisations?${name}=${encodeURIComponent(value)}`;
+  const items = [
+    ...alliances.flatMap(({ province }) =>
+      normaliseUnitName(province) === normaliseUnitName(search)
+        ? [{ href: listUrl("province", province), title: messages.unitsOf(province) }]
+        : [],
+    ),
+    ...units.map(({ id, name, kind, province }) => ({
+      href: `/registry/organisations/${id}`,
+      title: name,
+      hint: `${kinds[kind]}, ${province}`,
+    })),
+  ];
+  return (
+    <section aria-labelledby="units">
+      <h2 id="units">{messages.units}</h2>
+      {items.length > 0 && <LinkList items={items} />}
+      {hasMore && <p role="status">{messages.moreUnits}</p>}
+      {items.length === 0 && !hasMore && <p class="empty">{messages.noUnits}</p>}
+      <p>
+        <a href={listUrl("q", search)}>{messages.byProvince}</a>
+      </p>
+    </section>
+  );
+};

@@ -1,0 +1,49 @@
+import type { SigningCapacity } from "../../../schemas/catalogue/signing-capacities.ts";
+import { RoleName } from "../../../schemas/registry.ts";
+import { normaliseUnitName, stripTitles } from "../../../schemas/values/normalise-text.ts";
+import { registryMessages } from "./registry.messages.ts";
+
+/** One row of the registry's list of roles. */
+export type ListedRole = {
+  readonly role: RoleName;
+  readonly organisationId: string;
+  readonly organisation: string;
+  readonly personId: string;
+  readonly person: string;
+  readonly email: string;
+  readonly from: string;
+  readonly signsAs?: SigningCapacity | undefined;
+};
+
+/** Filter for the list of roles. An empty string matches everything. */
+export type RoleFilter = { readonly search: string; readonly role: RoleName | "" };
+
+/** Reads the role filter from a query string, ignoring an unknown role. */
+export const readRoleFilter = (query: URLSearchParams): RoleFilter => {
+  const { data: role } = RoleName.safeParse(query.get("role"));
+  return { search: (query.get("q") ?? "").trim().slice(0, 80), role: role ?? "" };
+};
+
+/**
+ * Returns whether a listed role matches a filter, by organisation, holder, email address or the
+ * role's name in either language, ignoring accents.
+ */
+export const matchesRoleFilter = (
+  { role, organisation, person, email }: ListedRole,
+  filter: RoleFilter,
+): boolean => {
+  if (filter.role !== "" && filter.role !== role) return false;
+  const search = normaliseUnitName(stripTitles(filter.search));
+  return (
+    normaliseUnitName(`${organisation} ${person} ${email}`).includes(search) ||
+    isNameOfRole(role, normaliseUnitName(filter.search))
+  );
+};
+
+/** A single Vietnamese syllable is more likely a person's name: "Bình" is also in "bình xét". */
+const isNameOfRole = (role: RoleName, search: string): boolean =>
+  normaliseUnitName(registryMessages.en.roleNames[role]).split(" ").includes(search) ||
+  (search.includes(" ") &&
+    [registryMessages.vi, registryMessages.en].some(({ roleNames }) =>
+      normaliseUnitName(roleNames[role]).includes(search),
+    ));

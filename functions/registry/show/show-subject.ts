@@ -1,0 +1,116 @@
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadCalendar } from "./load-calendar.ts";
+import { loadPendingProposals } from "./load-proposals.ts";
+import { loadRoles } from "./load-roles.ts";
+import { selectListPage } from "./paging.rules.ts";
+import { buildClustersView, currentClusterYear, readYear } from "./registry-view.rules.ts";
+import { readRoleFilter } from "./role-filter.rules.ts";
+import {
+  AuthorityPage,
+  CampaignsPage,
+  ClustersPage,
+  MergersPage,
+  ProposalsPage,
+  RegulationsPage,
+  RolesPage,
+  SeasonsPage,
+} from "./subjects.page.tsx";
+import { findVacancies } from "./vacancies.rules.ts";
+
+const dependencies = [providers.clock, providers.registry, providers.seatChanges];
+
+type ShowSubject = (
+  deps: DepsFrom<typeof dependencies>,
+  request: SignedInRequest,
+  day: LocalDate,
+) => Promise<Reply>;
+
+const newestFirst = <Item extends { readonly from: string }>(items: readonly Item[]): Item[] =>
+  items.toSorted((a, b) => b.from.localeCompare(a.from));
+
+const subjects: Readonly<Record<string, ShowSubject>> = {
+  roles: async ({ registry }, { pageContext, query }, day) => {
+    const filter = readRoleFilter(query);
+    const [{ roles, hasMoreRoles, alliances }, seats, clusters] = await Promise.all([
+      loadRoles(registry, filter, day),
+      registry.listNonOfficerSeats(day),
+      registry
+        .listSeasons()
+        .then((seasons) => registry.listClusters(currentClusterYear(seasons, day))),
+    ]);
+    const vacancies = findVacancies({ day, seats, clusters, alliances });
+    return htmlReply(
+      RolesPage({
+        pageContext,
+        filter,
+        roles: selectListPage(roles, query),
+        hasMoreRoles,
+        vacancies,
+      }),
+    );
+  },
+  seasons: async ({ registry }, { pageContext, query }, day) => {
+    const { seasons, campaigns } = await loadCalendar(registry);
+    return htmlReply(
+      SeasonsPage({ pageContext, day, page: selectListPage(seasons, query), campaigns }),
+    );
+  },
+  clusters: async ({ registry }, { pageContext, query }, day) => {
+    const seasons = await registry.listSeasons();
+    const year = readYear(query) ?? currentClusterYear(seasons, day);
+    const [clusters, previousClusters, alliances] = await Promise.all([
+      registry.listClusters(year),
+      registry.listClusters(year - 1),
+      registry.listAlliances(),
+    ]);
+    const view = buildClustersView({ day, year, clusters, previousClusters, seasons, alliances });
+    return htmlReply(ClustersPage({ pageContext, view }));
+  },
+  campaigns: async ({ registry }, { pageContext, query }, day) => {
+    const { campaigns } = await loadCalendar(registry);
+    return htmlReply(
+      CampaignsPage({ pageContext, day, page: selectListPage(newestFirst(campaigns), query) }),
+    );
+  },
+  regulations: async ({ registry }, { pageContext, query }, day) => {
+    const regulations = await registry.listRegulations();
+    const listed = selectListPage(newestFirst(regulations), query);
+    return htmlReply(RegulationsPage({ pageContext, day, page: listed, regulations }));
+  },
+  mergers: async ({ registry }, { pageContext, query }, day) => {
+    const alliances = await registry.listAlliances();
+    const merged = newestFirst(alliances.filter(({ predecessors }) => predecessors.length > 0));
+    return htmlReply(
+      MergersPage({ pageContext, day, page: selectListPage(merged, query), alliances }),
+    );
+  },
+  proposals: async (deps, { pageContext, query }, day) => {
+    const proposals = await loadPendingProposals(deps);
+    return htmlReply(ProposalsPage({ pageContext, day, page: selectListPage(proposals, query) }));
+  },
+  power: (_deps, { pageContext }) => htmlReply(AuthorityPage({ pageContext })),
+};
+
+/** Shows the desk one subject of the registry. The subjects share a route to save stack resources. */
+export const showSubject =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const name = request.params["subject"] ?? "";
+    const show = Object.hasOwn(subjects, name) ? subjects[name] : undefined;
+    if (!show) throw new NotFound("The registry has no such subject");
+    if (!findDeskSeat(request.viewer)) throw new Forbidden("Only the desk may view the registry");
+    return show(deps, request, toLocalDate(deps.clock.now()));
+  };
+
+export const handler = page({
+  name: "show-registry-subject",
+  for: "signed-in",
+  run: inject(dependencies, showSubject),
+});

@@ -1,0 +1,21 @@
+import type { Child } from "hono/jsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { registryMessages } from "./registry.messages.ts";
+
+type Props = {
+  readonly pageContext: PageContext;
+  readonly title: string;
+  readonly children?: Child;
+};
+
+/** Renders a page below the registry's start page, with the link back to it. */
+export const SubjectLayout = ({ pageContext, title, children }: Props) => (
+  <Layout pageContext={pageContext} title={title} width="board">
+    <PageHead title={title} />
+    {children}
+    <div class="acts">
+      <a href="/registry">{registryMessages[pageContext.language].handOver.back}</a>
+    </div>
+  </Layout>
+);

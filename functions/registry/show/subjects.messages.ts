@@ -1,0 +1,117 @@
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+
+const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
+
+/** Messages for the registry's start page, its search and its subject pages. */
+export const subjectMessages = defineMessages({
+  vi: {
+    titles: {
+      roles: "Người giữ vai trò",
+      clusters: "Cụm thi đua",
+      regulations: "Văn bản và cách bỏ phiếu",
+      mergers: "Sáp nhập liên minh",
+    },
+    states: {
+      proposals: (count: number) => `${count} đề nghị`,
+      roles: (held: number, vacant: number) =>
+        `${held} vai trò có người, ${vacant === 0 ? "không còn chỗ trống" : `${vacant} còn trống`}`,
+      openSeasons: (count: number, closes: string) =>
+        `${count} đợt đang nhận hồ sơ, ${count === 1 ? "đến" : "hạn gần nhất"} ${closes}`,
+      nextSeason: (opens: string) => `Đợt tới nhận hồ sơ từ ${opens}`,
+      noSeasons: "Không có đợt nào đang nhận hồ sơ",
+      clusters: (year: number, count: number, members: number) =>
+        `Năm ${year}: ${count === 0 ? "chưa có cụm nào" : `${count} cụm, ${members} liên minh`}`,
+      campaigns: (count: number, inForce: number) =>
+        `${count} phong trào, ${inForce} đang có hiệu lực`,
+      noCampaigns: "Chưa có phong trào nào có đợt xét hoặc được phát động",
+      regulations: (count: number, inForce: number) =>
+        `${count} văn bản, ${inForce} đang có hiệu lực`,
+      mergers: (count: number, from: string) =>
+        `${count} việc sáp nhập đang chờ, sớm nhất từ ${from}`,
+      noMergers: "Không có việc sáp nhập nào đang chờ",
+    },
+    links: {
+      log: "Nhật ký thay đổi",
+      power: "Ai làm được gì một mình",
+      hooks: "Báo cho phần mềm khác",
+      newSeason: "Mở đợt xét mới",
+      pledges: "Phát động và đăng ký thi đua",
+    },
+    search: {
+      label: "Tìm người, đơn vị hoặc vai trò",
+      hint: "Gõ không dấu cũng được, ví dụ: kon tum",
+      submit: "Tìm",
+      title: "Tìm trong danh bạ",
+      units: "Đơn vị",
+      noUnits: "Không có đơn vị nào có tên kết thúc như vậy.",
+      moreUnits: "Còn đơn vị khác chưa hiện ở đây. Hãy gõ thêm phần trước của tên.",
+      unitsOf: (province: string) => `Các đơn vị ở ${province}`,
+      byProvince: "Tìm theo một phần của tên, trong từng tỉnh",
+    },
+    vacancies: (count: number) => `${count} vai trò còn trống`,
+    allianceCount: (count: number) => `${count} liên minh`,
+    seasonsOf: (year: number) => `Đợt xét năm ${year}`,
+    mergers: { alliance: "Liên minh mới", members: "Hợp từ", none: "Chưa có việc sáp nhập nào." },
+    pager: {
+      label: "Các trang",
+      previous: "Trang trước",
+      next: "Trang sau",
+      position: (number: number, count: number) => `Trang ${number}/${count}`,
+    },
+  },
+  en: {
+    titles: {
+      roles: "Role holders",
+      clusters: "Clusters",
+      regulations: "Legal texts and voting rules",
+      mergers: "Mergers of alliances",
+    },
+    states: {
+      proposals: (count: number) => plural(count, "proposal"),
+      roles: (held: number, vacant: number) =>
+        `${plural(held, "role")} held, ${vacant === 0 ? "none" : vacant} vacant`,
+      openSeasons: (count: number, closes: string) =>
+        `${plural(count, "season")} open, ${count === 1 ? "until" : "the first closing on"} ${closes}`,
+      nextSeason: (opens: string) => `The next season opens on ${opens}`,
+      noSeasons: "No season is open",
+      clusters: (year: number, count: number, members: number) =>
+        `${year}: ${count === 0 ? "no cluster yet" : `${plural(count, "cluster")}, ${plural(members, "alliance")}`}`,
+      campaigns: (count: number, inForce: number) =>
+        `${plural(count, "campaign")}, ${inForce} in force`,
+      noCampaigns: "No campaign has a season or has been launched",
+      regulations: (count: number, inForce: number) =>
+        `${plural(count, "text")}, ${inForce} in force`,
+      mergers: (count: number, from: string) =>
+        `${plural(count, "merger")} pending, the first from ${from}`,
+      noMergers: "No merger is pending",
+    },
+    links: {
+      log: "Log of changes",
+      power: "Who can do what alone",
+      hooks: "Notify other systems",
+      newSeason: "Open a new season",
+      pledges: "Launches and pledges",
+    },
+    search: {
+      label: "Find a person, unit or role",
+      hint: "Accents are optional, for example: kon tum",
+      submit: "Search",
+      title: "Search the registry",
+      units: "Units",
+      noUnits: "No unit’s name ends like that.",
+      moreUnits: "More units match than are listed here. Type more of the name.",
+      unitsOf: (province: string) => `Units in ${province}`,
+      byProvince: "Search one province by any part of a name",
+    },
+    vacancies: (count: number) => `${plural(count, "role")} vacant`,
+    allianceCount: (count: number) => plural(count, "alliance"),
+    seasonsOf: (year: number) => `Seasons of ${year}`,
+    mergers: { alliance: "New alliance", members: "Formed from", none: "There are no mergers." },
+    pager: {
+      label: "Pages",
+      previous: "Previous page",
+      next: "Next page",
+      position: (number: number, count: number) => `Page ${number} of ${count}`,
+    },
+  },
+});

@@ -1,0 +1,192 @@
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Campaign, Organisation, Season } from "../../../schemas/registry.ts";
+import { isPendingMerger } from "../../../schemas/rules/merger.rules.ts";
+import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { lawMessages } from "../law/law.messages.ts";
+import { mergeMessages } from "../merge/merge.messages.ts";
+import { regulationMessages } from "../regulate/regulate.messages.ts";
+import { ValidityCell } from "../validity-cell.page.tsx";
+import { authorityMessages } from "./authority.messages.ts";
+import { Pager } from "./pager.page.tsx";
+import type { ListPage } from "./paging.rules.ts";
+import { AuthoritySummary, ProposalsTable } from "./registry-authority.page.tsx";
+import { CampaignsTable, SeasonsTable } from "./registry-calendar.page.tsx";
+import { RegistryClusters } from "./registry-clusters.page.tsx";
+import { RegulationsTable } from "./registry-regulations.page.tsx";
+import { RoleFilterForm, type RolesProps, RolesTable } from "./registry-roles.page.tsx";
+import type { ClustersView, PendingProposal } from "./registry-view.rules.ts";
+import { registryMessages } from "./registry.messages.ts";
+import { RulesInForce } from "./rules-in-force.page.tsx";
+import { SubjectLayout } from "./subject-layout.page.tsx";
+import { subjectMessages } from "./subjects.messages.ts";
+import { appointUrl, countVacantSeats, type Vacancy } from "./vacancies.rules.ts";
+
+type Props = { readonly pageContext: PageContext };
+type ListProps<Item> = Props & { readonly day: LocalDate; readonly page: ListPage<Item> };
+
+const isAdministrator = ({ viewer }: PageContext): boolean =>
+  viewer !== undefined && findViewerSeat(viewer, ["administrator"]) !== undefined;
+
+/** Renders the role holders, with the vacant seats folded above them. */
+export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vacancy[] }) => {
+  const { pageContext, vacancies } = props;
+  const messages = subjectMessages[pageContext.language];
+  const { roleNames, kinds } = registryMessages[pageContext.language];
+  return (
+    <SubjectLayout pageContext={pageContext} title={messages.titles.roles}>
+      {vacancies.length > 0 && (
+        <details>
+          <summary>{messages.vacancies(countVacantSeats(vacancies))}</summary>
+          <ul>
+            {vacancies.map(({ id, name = kinds["national-alliance"], roles }) => {
+              const text = `${name}: ${roles.map((role) => roleNames[role]).join(", ")}`;
+              // One person may hold both seats of a province, but not all the national ones.
+              const href = appointUrl(
+                id,
+                ...(id === nationalAllianceId ? roles.slice(0, 1) : roles),
+              );
+              return <li>{isAdministrator(pageContext) ? <a href={href}>{text}</a> : text}</li>;
+            })}
+          </ul>
+        </details>
+      )}
+      <RoleFilterForm {...props} />
+      <RolesTable {...props} />
+    </SubjectLayout>
+  );
+};
+
+export const SeasonsPage = ({
+  pageContext,
+  page,
+  campaigns,
+}: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) => {
+  const { language } = pageContext;
+  return (
+    <SubjectLayout pageContext={pageContext} title={registryMessages[language].seasons.title}>
+      <p>
+        <ButtonLink href="/registry/seasons/new">
+          {subjectMessages[language].links.newSeason}
+        </ButtonLink>
+      </p>
+      <SeasonsTable language={language} seasons={page.items} campaigns={campaigns} />
+      <Pager pageContext={pageContext} page={page} />
+    </SubjectLayout>
+  );
+};
+
+export const ClustersPage = ({ pageContext, view }: Props & { readonly view: ClustersView }) => (
+  <SubjectLayout
+    pageContext={pageContext}
+    title={subjectMessages[pageContext.language].titles.clusters}
+  >
+    <RegistryClusters language={pageContext.language} view={view} />
+  </SubjectLayout>
+);
+
+export const CampaignsPage = ({ pageContext, day, page }: ListProps<Campaign>) => {
+  const { language } = pageContext;
+  return (
+    <SubjectLayout pageContext={pageContext} title={registryMessages[language].campaigns.title}>
+      <CampaignsTable language={language} day={day} campaigns={page.items} />
+      <Pager pageContext={pageContext} page={page} />
+      <div class="acts">
+        <a href="/campaigns">{subjectMessages[language].links.pledges}</a>
+      </div>
+    </SubjectLayout>
+  );
+};
+
+/** Renders the entered vote regulations and the rules in force. The legal register has its own page. */
+export const RegulationsPage = ({
+  pageContext,
+  day,
+  page,
+  regulations,
+}: ListProps<VoteRegulation> & { readonly regulations: readonly VoteRegulation[] }) => {
+  const { language } = pageContext;
+  return (
+    <SubjectLayout pageContext={pageContext} title={subjectMessages[language].titles.regulations}>
+      <div class="acts">
+        <ButtonLink href="/registry/regulations/new">
+          {regulationMessages[language].title}
+        </ButtonLink>
+        <a href="/registry/law">{lawMessages[language].title}</a>
+      </div>
+      {page.total > 0 && (
+        <>
+          <h2>{registryMessages[language].regulations.title}</h2>
+          <RegulationsTable language={language} day={day} entered={page.items} />
+          <Pager pageContext={pageContext} page={page} />
+        </>
+      )}
+      <RulesInForce language={language} day={day} regulations={regulations} />
+    </SubjectLayout>
+  );
+};
+
+/** Renders the merged alliances. An administrator can open a pending merger to undo it. */
+export const MergersPage = ({
+  pageContext,
+  day,
+  page,
+  alliances,
+}: ListProps<Organisation> & { readonly alliances: readonly Organisation[] }) => {
+  const { language } = pageContext;
+  const { titles, mergers: messages } = subjectMessages[language];
+  const canMerge = isAdministrator(pageContext);
+  return (
+    <SubjectLayout pageContext={pageContext} title={titles.mergers}>
+      {canMerge && (
+        <p>
+          <ButtonLink href="/registry/mergers/new">{mergeMessages[language].title}</ButtonLink>
+        </p>
+      )}
+      <DataTable
+        caption={titles.mergers}
+        captionHidden
+        columns={[
+          { key: "name", title: messages.alliance },
+          { key: "members", title: messages.members },
+          { key: "validity", title: registryMessages[language].validity },
+        ]}
+        rows={page.items.map((merged) => ({
+          name:
+            canMerge && isPendingMerger(merged, day) ? (
+              <a href={`/registry/mergers/${merged.id}`}>{merged.name}</a>
+            ) : (
+              merged.name
+            ),
+          members: alliances
+            .filter(({ id }) => merged.predecessors.includes(id))
+            .map(({ province }) => province)
+            .join(", "),
+          validity: <ValidityCell language={language} validity={merged} day={day} />,
+        }))}
+        empty={messages.none}
+      />
+      <Pager pageContext={pageContext} page={page} />
+    </SubjectLayout>
+  );
+};
+
+export const ProposalsPage = ({ pageContext, page }: ListProps<PendingProposal>) => (
+  <SubjectLayout
+    pageContext={pageContext}
+    title={authorityMessages[pageContext.language].proposals}
+  >
+    <ProposalsTable language={pageContext.language} proposals={page.items} />
+    <Pager pageContext={pageContext} page={page} />
+  </SubjectLayout>
+);
+
+export const AuthorityPage = ({ pageContext }: Props) => (
+  <SubjectLayout pageContext={pageContext} title={authorityMessages[pageContext.language].title}>
+    <AuthoritySummary language={pageContext.language} />
+  </SubjectLayout>
+);

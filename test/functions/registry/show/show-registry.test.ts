@@ -1,0 +1,160 @@
+import { parse } from "node-html-parser";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
+import { showSubject } from "../../../../functions/registry/show/show-subject.ts";
+import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
+import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
+
+let deps: StoredFixture;
+afterEach(() => deps.close());
+
+const open = async (url: string, viewer = "admin") => {
+  const { pathname: path, searchParams: query } = new URL(url, "http://x");
+  const [, , subject] = path.split("/");
+  const show = subject === undefined ? showRegistry : showSubject;
+  const params = subject === undefined ? {} : { subject };
+  const reply = await show(deps)(aSignedInRequest(signedInAs(viewer), { path, query, params }));
+  return parse(String(reply.body));
+};
+const textsOf = async (url: string, selector: string) =>
+  (await open(url)).querySelectorAll(selector).map(({ textContent }) => textContent);
+
+describe("the registry's pages", () => {
+  beforeEach(async () => {
+    deps = await storedFixture();
+  });
+
+  it("start with each subject's state in one line, and no table", async () => {
+    const page = await open("/registry", "desk");
+    expect(page.querySelectorAll("table")).toEqual([]);
+    expect(page.querySelectorAll(".subjects dd").map(({ textContent }) => textContent)).toEqual([
+      "15 vai trò có người, 3 còn trống",
+      expect.stringContaining("Thêm, sửa"),
+      "2 đợt đang nhận hồ sơ, hạn gần nhất 31/12/2022",
+      "Năm 2022: 1 cụm, 5 liên minh",
+      "1 phong trào, 1 đang có hiệu lực",
+      expect.stringMatching(/^[1-9]\d* văn bản, [1-9]\d* đang có hiệu lực$/),
+      "Không có việc sáp nhập nào đang chờ",
+    ]);
+    deps.setNow("2023-01-05T03:00:00.000Z");
+    expect(await textsOf("/registry", "#seasons dd, #clusters dd")).toEqual([
+      "Không có đợt nào đang nhận hồ sơ",
+      "Năm 2023: chưa có cụm nào",
+    ]);
+  });
+
+  it.each(["/registry", "/registry?year=2022"])(
+    "have each released anchor once at %s",
+    async (url) => {
+      const page = await open(url);
+      for (const id of [
+        "roles",
+        "clusters",
+        "seasons",
+        "campaigns",
+        "regulations",
+        "power",
+        "setup",
+      ])
+        expect(page.querySelectorAll(`#${id}`), id).toHaveLength(1);
+    },
+  );
+
+  it("show the seasons and clusters of the year in the URL", async () => {
+    expect((await textsOf("/registry?year=2022", "tbody th")).join()).toMatch(
+      /Năm 2022.*Tây Nguyên/,
+    );
+    expect(await textsOf("/registry?year=2021", "tbody th")).toEqual([]);
+  });
+
+  it("find people, roles, and units that have no officer", async () => {
+    const holders = (search: string) => textsOf(`/registry?q=${search}`, "tbody tr");
+    expect(await holders("binh")).toEqual([expect.stringContaining("Rơ Châm Bình")]);
+    expect(await holders("chu tich hoi dong")).toEqual([expect.stringContaining("Ủy viên 1")]);
+    const units = (search: string) => textsOf(`/registry?q=${search}`, ".tasks a");
+    expect(await units("quy anh")).toEqual(["HTX đan len Quý Anh"]);
+    expect(await units("gia lai")).toEqual(
+      expect.arrayContaining(["Các đơn vị ở Gia Lai", "Liên minh HTX tỉnh Gia Lai"]),
+    );
+    expect(await units("%3C%25")).toEqual([]);
+  });
+
+  it("page through all role holders, keeping the filter", async () => {
+    const first = await open("/registry/roles?q=example");
+    const next = first.querySelector("a[rel=next]")?.getAttribute("href") ?? "";
+    expect(next).toBe("/registry/roles?q=example&page=2");
+    const rows = [
+      ...first.querySelectorAll("tbody tr").map((row) => row.textContent),
+      ...(await textsOf(next, "tbody tr")),
+    ];
+    expect([rows.length, new Set(rows).size]).toEqual([15, 15]);
+    for (const [page, count] of [
+      ["99", 5],
+      ["-1", 10],
+      ["x", 10],
+    ] as const)
+      expect(await textsOf(`/registry/roles?page=${page}`, "tbody tr")).toHaveLength(count);
+  });
+
+  it("refuse other roles and unknown subjects", async () => {
+    await expect(open("/registry/roles", "lan")).rejects.toMatchObject({ name: "Forbidden" });
+    await expect(open("/registry/constructor")).rejects.toMatchObject({ name: "NotFound" });
+  });
+});
+
+describe("the setup checklist", () => {
+  const from = "2020-01-01";
+  const { organisations, clusters, people, campaigns, seasons } = sampleRegistry;
+  beforeEach(async () => {
+    deps = await storedFixture(RegistryFile.parse({ organisations, clusters, people, campaigns }));
+  });
+  const appoint = (role: string, organisationId: string, personId: string, until?: string) =>
+    deps.importRegistryFile(
+      RegistryFile.parse({ roles: [{ role, organisationId, personId, from, until }] }),
+    );
+  const step = async (title: string) =>
+    (await textsOf("/registry", "section[aria-labelledby=setup] li")).find((text) =>
+      text.startsWith(title),
+    );
+
+  it("calls clusters done only when they can vote this year and leave out no working province", async () => {
+    expect(await step("Cụm")).toContain("Còn thiếu người ở: Liên minh HTX tỉnh Lâm Đồng");
+    await appoint("cluster-voter", "lm-lam-dong", "an-lam-dong");
+    expect(await step("Cụm")).toContain("Đã xong");
+    const alliance = {
+      id: "lm-hue",
+      kind: "provincial-alliance",
+      name: "Liên minh Huế",
+      province: "Huế",
+      from,
+    };
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: [alliance] }));
+    await appoint("reviewer", "lm-hue", "lan", "2022-12-31");
+    expect(await step("Cụm")).toContain("chưa thuộc cụm nào: Liên minh Huế");
+    deps.setNow("2023-01-05T03:00:00.000Z");
+    expect(await step("Cụm")).toContain("Năm 2023 chưa có cụm nào");
+    expect(await step("Cụm")).not.toContain("Đã xong");
+  });
+
+  it("calls the first cooperative done only while it has an officer and a reviewer", async () => {
+    await appoint("officer", "htx-po-ko", "hoa", "2022-10-31");
+    expect(await step("Hợp tác xã")).toContain("Còn thiếu người ở: Liên minh HTX tỉnh Kon Tum");
+    await appoint("reviewer", "lm-kon-tum", "lan");
+    expect(await step("Hợp tác xã")).toContain("Đã xong");
+    deps.setNow("2022-11-01T03:00:00.000Z");
+    expect(await step("Hợp tác xã")).not.toContain("Đã xong");
+  });
+
+  it("calls the season done only while it takes dossiers", async () => {
+    await deps.importRegistryFile(
+      RegistryFile.parse({ seasons: [{ ...seasons[0], opens: "2022-11-01" }] }),
+    );
+    expect(await step("Mở nhận")).toContain("từ 01/11/2022 mới nhận hồ sơ");
+    deps.setNow("2022-11-01T03:00:00.000Z");
+    expect(await step("Mở nhận")).toContain("Đã xong");
+    deps.setNow("2023-01-01T03:00:00.000Z");
+    expect(await step("Mở nhận")).not.toContain("Đã xong");
+  });
+});
