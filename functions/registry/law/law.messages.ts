@@ -10,6 +10,7 @@ export const lawMessages = defineMessages({
     registry: "Về danh bạ",
     unconfirmed: "Chưa đối chiếu, không in",
     toConfirm: (count: number) => `${count} nội dung đang có hiệu lực chưa được đối chiếu`,
+    rowCount: (count: number, inForce: number) => `${count} mục, ${inForce} đang có hiệu lực`,
     toConfirmNext:
       "Các nội dung này không được in trên văn bản nào. Xin đối chiếu với Công báo rồi đánh dấu.",
     kinds: {
@@ -81,6 +82,7 @@ export const lawMessages = defineMessages({
     registry: "Back to the registry",
     unconfirmed: "Unconfirmed, not printed",
     toConfirm: (count: number) => `Entries in force that are unconfirmed: ${count}`,
+    rowCount: (count: number, inForce: number) => `${count} in all, ${inForce} in force`,
     toConfirmNext: "No document prints them. Compare each with the official gazette, then mark it.",
     kinds: {
       basis: { title: "Legal bases", add: "Add a legal text" },

@@ -112,41 +112,46 @@ const KindSection = ({
   return (
     <section aria-labelledby={kind}>
       <h2 id={kind}>{title}</h2>
-      <DataTable
-        caption={title}
-        captionHidden
-        columns={[
-          { key: "content", title: messages.content },
-          { key: "validity", title: registryMessages[language].validity },
-        ]}
-        rows={rows.map((row) => ({
-          content: (
-            <div>
-              <RowLink row={row} language={language} />
-              {describeLegalRow(row, language)
-                .slice(1)
-                .map((line) => (
-                  <span class="facts">{line}</span>
-                ))}
-              {row.kind !== "competence" && row.note !== undefined && (
-                <span class="facts">{row.note}</span>
-              )}
-            </div>
-          ),
-          validity: (
-            <div>
-              <ValidityCell language={language} validity={row} day={day} />
-              {isUnconfirmed(row) && <StateTag shape="alert" text={messages.unconfirmed} />}
-              <Successor row={row} register={register} language={language} />
-            </div>
-          ),
-        }))}
-      />
-      <div class="acts">
-        <ButtonLink href={`/registry/law/${kind}/new`} kind="secondary">
-          {add}
-        </ButtonLink>
-      </div>
+      <details>
+        <summary>
+          {messages.rowCount(rows.length, rows.filter((row) => isInForce(row, day)).length)}
+        </summary>
+        <DataTable
+          caption={title}
+          captionHidden
+          columns={[
+            { key: "content", title: messages.content },
+            { key: "validity", title: registryMessages[language].validity },
+          ]}
+          rows={rows.map((row) => ({
+            content: (
+              <div>
+                <RowLink row={row} language={language} />
+                {describeLegalRow(row, language)
+                  .slice(1)
+                  .map((line) => (
+                    <span class="facts">{line}</span>
+                  ))}
+                {row.kind !== "competence" && row.note !== undefined && (
+                  <span class="facts">{row.note}</span>
+                )}
+              </div>
+            ),
+            validity: (
+              <div>
+                <ValidityCell language={language} validity={row} day={day} />
+                {isUnconfirmed(row) && <StateTag shape="alert" text={messages.unconfirmed} />}
+                <Successor row={row} register={register} language={language} />
+              </div>
+            ),
+          }))}
+        />
+        <div class="acts">
+          <ButtonLink href={`/registry/law/${kind}/new`} kind="secondary">
+            {add}
+          </ButtonLink>
+        </div>
+      </details>
     </section>
   );
 };

@@ -33,7 +33,7 @@ export const RegistrySearchForm = ({ language, search }: FormProps) => {
 type UnitSearch = {
   readonly units: readonly Organisation[];
   readonly hasMore: boolean;
-  /** All alliances in force, to recognise the name of a province. */
+  /** All alliances in force, which are found by their province. */
   readonly alliances: readonly Organisation[];
 };
 
@@ -66,13 +66,16 @@ const FoundUnits = ({ language, search, units, hasMore, alliances }: FormProps &
   const { kinds } = registryMessages[language];
   const listUrl = (name: string, value: string) =>
     `/registry/organisations?${name}=${encodeURIComponent(value)}`;
+  // Alliances are not in the index of unit names.
+  const named = alliances.filter(({ name }) =>
+    ` ${normaliseUnitName(name)}`.endsWith(` ${normaliseUnitName(search)}`),
+  );
   const items = [
-    ...alliances.flatMap(({ province }) =>
-      normaliseUnitName(province) === normaliseUnitName(search)
-        ? [{ href: listUrl("province", province), title: messages.unitsOf(province) }]
-        : [],
-    ),
-    ...units.map(({ id, name, kind, province }) => ({
+    ...named.map(({ province }) => ({
+      href: listUrl("province", province),
+      title: messages.unitsOf(province),
+    })),
+    ...[...named, ...units].map(({ id, name, kind, province }) => ({
       href: `/registry/organisations/${id}`,
       title: name,
       hint: `${kinds[kind]}, ${province}`,
