@@ -128,7 +128,7 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
     // a cooperative and a season.
     expect(forms).toHaveLength(14);
     expect(page.text).not.toContain("Chuẩn bị nhận hồ sơ");
-    expect(page.text).toContain("Trần Thị Lan");
+    expect((await admin.open("/registry/roles")).text).toContain("Trần Thị Lan");
 
     const { browser } = await signInByCode(host.url, officer);
     const season = "thi-dua-thuong-xuyen-nam-2026";

@@ -26,7 +26,7 @@ export const ClusterPage = ({ pageContext, year, form }: Props) => {
         form={form}
         action={pagePathname(pageContext)}
         submitLabel={messages.act}
-        back={{ href: `/registry?year=${year}#clusters`, label: messages.back }}
+        back={{ href: `/registry/clusters?year=${year}`, label: messages.back }}
       >
         <FormFields form={form} />
       </ConfirmStep>

@@ -30,7 +30,7 @@ export const MergePage = ({ pageContext, form, unmergeable, planned }: Props) =>
         draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.previewButton}
-        back={{ href: "/registry", label: messages.back }}
+        back={{ href: "/registry/mergers", label: messages.back }}
       >
         <FormField form={form} name="members" omit={unmergeable} />
         <FormField form={form} name="lead" omit={unmergeable} />

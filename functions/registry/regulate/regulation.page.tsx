@@ -24,7 +24,7 @@ export const RegulationPage = ({ pageContext, hasClusters, form }: Props) => {
         draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.simulateButton}
-        back={{ href: "/registry", label: messages.back }}
+        back={{ href: "/registry/regulations", label: messages.back }}
       >
         <FormFields form={form} names={["number", "issuer", "from", "note", "bodies"]} />
         {hasClusters && <FormField form={form} name="clusters" />}

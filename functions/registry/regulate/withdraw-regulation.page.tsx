@@ -63,7 +63,7 @@ export const WithdrawRegulationPage = (props: Props) => {
           action={pagePathname(pageContext)}
           submitLabel={messages.act}
           kind="danger"
-          back={{ href: "/registry#regulations", label: regulationText.back }}
+          back={{ href: "/registry/regulations", label: regulationText.back }}
         >
           <h2>{messages.title}</h2>
           <p>{messages.then}</p>

@@ -27,7 +27,7 @@ export const SeasonDaysPage = ({ pageContext, season, form }: Props) => {
         form={form}
         action={pagePathname(pageContext)}
         submitLabel={messages.days.act}
-        back={{ href: `/registry?year=${season.year}#seasons`, label: messages.back }}
+        back={{ href: "/registry/seasons", label: messages.back }}
       >
         <FormFields form={form} />
       </ConfirmStep>

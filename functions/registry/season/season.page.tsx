@@ -33,7 +33,7 @@ export const SeasonPage = ({ pageContext, campaigns, template, form }: Props) =>
         draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.act}
-        back={{ href: "/registry", label: messages.back }}
+        back={{ href: "/registry/seasons", label: messages.back }}
       >
         <FormFields form={form} names={["kind", "name", "year", "opens", "closes"]} />
         <ChooseCampaign form={form} />

@@ -110,7 +110,7 @@ export const showSubject =
   };
 
 export const handler = page({
-  name: "show-registry-subject",
+  name: "show-subject",
   for: "signed-in",
   run: inject(dependencies, showSubject),
 });

@@ -32,7 +32,7 @@ export const subjectMessages = defineMessages({
     },
     links: {
       log: "Nhật ký thay đổi",
-      power: "Ai làm được gì một mình",
+      power: "Việc nào cần người thứ hai đồng ý",
       hooks: "Báo cho phần mềm khác",
       newSeason: "Mở đợt xét mới",
       pledges: "Phát động và đăng ký thi đua",
