@@ -1,3 +1,4 @@
+import { signatureDue } from "../../schemas/rules/deadline.rules.ts";
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
@@ -28,7 +29,7 @@ export const buildSignatureRequestEmails =
   (deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">) =>
   async (decision: Decision, isReminder: boolean, reminder?: string): Promise<Mail[]> => {
     const { registry, clock, publicUrl } = deps;
-    const due = decision.due ?? decision.openedAt;
+    const due = signatureDue(decision);
     const occasion = [toLocalDate(due), reminder].filter((part) => part !== undefined).join("-");
     const storedSeason = await registry.findSeason(decision.seasonId);
     const season = { name: storedSeason?.name ?? decision.seasonId };

@@ -1,3 +1,4 @@
+import { signatureDue } from "../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Person, Season } from "../../schemas/registry.ts";
@@ -72,7 +73,7 @@ export const signatureRequestEmail = (
   { occasion, again }: { readonly occasion: string; readonly again: boolean },
 ): Mail => {
   const { decision, to } = facts;
-  const due = toLocalDate(decision.due ?? decision.openedAt);
+  const due = toLocalDate(signatureDue(decision));
   return buildDecisionEmail(
     "sign-asked",
     `sign-asked-${decision.id}-${occasion}-${to.id}`.slice(0, 120),

@@ -1,17 +1,18 @@
-import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { Seat } from "../../schemas/registry.ts";
 import { findUnreachedRecipients } from "../platform/mails/unreached.rules.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import { workingDaysBetween } from "../../schemas/values/working-days.ts";
-import { canReassignStage } from "../nominations/follow/desk-actions.rules.ts";
-import { needsDecisionDraft } from "../nominations/waiting/waiting.rules.ts";
+import {
+  areAllHoldersRecused,
+  awaitedSeat,
+  canReassignStage,
+} from "../nominations/follow/desk-actions.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { UndeliveredMails } from "../ports/mail.ts";
 import { isOverdue } from "./board/desk-filter.rules.ts";
-import { areAllHoldersRecused, seatKey, type DeskRow } from "./desk.rules.ts";
+import { seatKey, type DeskRow } from "./desk.rules.ts";
 
 /**
  * Builds the desk's rows for nominations, loading each one's holders and noting those whom emails
@@ -37,7 +38,7 @@ export const buildDeskRows = async <Item extends ListedNomination>(
     registry.findOrganisations([...seats.values()].map(({ organisationId }) => organisationId)),
     registry.findPeople(offices.map(({ personId }) => personId)),
     mapInBatches(officers, (seat) => registry.listSeatHolders(seat, toLocalDate(now))),
-    deps.nominations.findCurrentStages(nominations.filter(({ id }) => undelivered.has(id))),
+    deps.nominations.findCurrentStages(nominations.filter(canReassignStage)),
   ]);
   const names = new Map(organisations.map(({ id, name }) => [id, name]));
   const officeHolders = offices.flatMap((role) => {
@@ -47,14 +48,14 @@ export const buildDeskRows = async <Item extends ListedNomination>(
   const holders = [...officeHolders, ...officerHolders.flat()];
   const people = Map.groupBy(holders, ({ role }) => seatKey(role));
   return nominations.map((nomination) => {
-    const { id, due } = nomination;
+    const { id, due, decisionId } = nomination;
     const holder = awaitedSeat(nomination);
     const stage = stages.find(({ nominationId }) => nominationId === id);
     const seatHolders = (holder && people.get(seatKey(holder))) ?? [];
     const ids = seatHolders.map(({ person }) => person.id);
     // Include emails recorded under the holder's id: the daily digest covers all of that person's
     // nominations.
-    const mails = [id, ...ids].flatMap((key) => undelivered.get(key) ?? []);
+    const mails = [id, decisionId ?? [], ids].flat().flatMap((key) => undelivered.get(key) ?? []);
     return {
       nomination,
       holder: {
@@ -66,16 +67,8 @@ export const buildDeskRows = async <Item extends ListedNomination>(
       unreached: findUnreachedRecipients(mails, now).filter(({ personId }) =>
         ids.includes(personId),
       ),
+      isAnswered: stage?.answer !== undefined,
       allRecused: canReassignStage(nomination) && areAllHoldersRecused(stage, ids),
     };
   });
 };
-
-/**
- * Returns the seat that must act next. Until the decision is drafted, that is the desk rather than
- * the signer.
- */
-const awaitedSeat = (nomination: ListedNomination): Seat | undefined =>
-  needsDecisionDraft(nomination)
-    ? { role: "desk", organisationId: nationalAllianceId }
-    : nomination.holder;

@@ -1,11 +1,10 @@
-import { getStageRule } from "../../schemas/catalogue/stages.ts";
+import type { Decision } from "../../schemas/decision.ts";
 import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import type { Stall, StageRecord } from "../../schemas/stage.ts";
+import type { Stall } from "../../schemas/stage.ts";
+import type { VoteObstacle } from "../nominations/follow/vote-obstacle.rules.ts";
 import type { UnreachedRecipient } from "../platform/mails/unreached.rules.ts";
 import { sameSitePath } from "../platform/pure/same-site-path.ts";
-import { isFrozen } from "../nominations/freeze.rules.ts";
-import { isCoveredBySession, type SessionScope } from "../nominations/waiting/waiting.rules.ts";
 
 /** An open nomination with the details that the desk's list shows. */
 export type DeskRow = {
@@ -17,42 +16,17 @@ export type DeskRow = {
   readonly unreached: readonly UnreachedRecipient[];
   /** Every holder of the seat is recused, so the desk must reassign the review. */
   readonly allRecused: boolean;
-  /** The stall that the sweep recorded, if the nomination has not changed since. */
+  /** Its review is answered, and the workflow is about to move it on. */
+  readonly isAnswered: boolean;
+  /** Why the nomination is stalled, if it is. */
   readonly stall?: Stall | undefined;
+  /** The decision that lists the nomination. */
+  readonly decision?: Decision | undefined;
+  readonly voteObstacle?: VoteObstacle | undefined;
 };
 
-/**
- * Returns whether the desk can send a reminder for a nomination. It cannot while the nomination is
- * frozen, or for a running vote or a signature, which have their own reminders. `sessions` are the
- * unfinished sessions.
- */
-export const canRemindHolder = (
-  nomination: ListedNomination,
-  sessions: readonly SessionScope[],
-): boolean => {
-  const { state, route, current } = nomination;
-  if (isFrozen(nomination)) return false;
-  if (state === "returned") return true;
-  const stage = route[current];
-  if (state !== "in-stage" || !stage) return false;
-  switch (getStageRule(stage.name).kind) {
-    case "review":
-      return true;
-    case "vote":
-      return !isCoveredBySession(sessions, nomination, stage.name);
-    case "signature":
-      return false;
-  }
-};
-
-/** Returns whether every holder of a review stage's seat is recused. */
-export const areAllHoldersRecused = (
-  stage: Pick<StageRecord, "kind" | "recused"> | undefined,
-  holders: readonly string[],
-): boolean =>
-  stage?.kind === "review" &&
-  holders.length > 0 &&
-  holders.every((personId) => stage.recused?.includes(personId));
+/** A desk row for a stalled nomination, with the reason. */
+export type StalledRow = DeskRow & { readonly stall: Stall };
 
 /**
  * Builds the redirect URL after a desk action: the nomination's page, or the desk's list with its
@@ -60,7 +34,7 @@ export const areAllHoldersRecused = (
  */
 export const deskReturnUrl = (
   to: string | null | undefined,
-  outcome: "reminded" | "reassigned" | "changed" | "before",
+  outcome: "reminded" | "reassigned" | "changed" | "before" | "unheld",
   mails: readonly string[] = [],
 ): string => {
   const [path = "", query = ""] = sameSitePath(to).split("?");

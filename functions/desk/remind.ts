@@ -11,10 +11,10 @@ import { actorFromSeat } from "../platform/pure/permissions.ts";
 import { buildQuestionReminders } from "../nominations/ask/question-reminders.ts";
 import { manualReminderMail, manualReminderIds } from "../nominations/daily.mails.ts";
 import { loadRecusedHolders } from "../nominations/recusals.ts";
-import { buildNoReviewerAlerts, loadEligibleResponders } from "../nominations/recipients.ts";
+import { loadEligibleResponders } from "../nominations/recipients.ts";
 import type { PendingStage } from "../nominations/waiting/waiting.rules.ts";
 import type { Deps } from "../ports/deps.ts";
-import { canRemindHolder } from "./desk.rules.ts";
+import { canRemindHolder, votingScopes } from "../nominations/follow/desk-actions.rules.ts";
 
 type RemindDeps = Pick<
   Deps,
@@ -37,6 +37,8 @@ type RemindResult = {
    * already.
    */
   readonly earlier: readonly MailRecord[];
+  /** Number of nominations that nobody can be reminded of, because no eligible person holds them. */
+  readonly unheld: number;
 };
 
 /**
@@ -54,9 +56,14 @@ export const sendReminders =
   ): Promise<RemindResult> => {
     const sessions = await loadRelatedSessions(deps)(nominations);
     const remindable = nominations.filter((nomination) => canRemindHolder(nomination, sessions));
-    const plans = (
+    const pending = (
       await mapInBatches(remindable, (nomination) => planReminder(deps, nomination))
     ).flat();
+    const plans = pending.filter(({ people }) => people.length > 0);
+    await mapInBatches(
+      pending.filter(({ people }) => isCurrent && people.length === 0),
+      (plan) => saveRecusals(deps, plan),
+    );
     const { idFor, recordsOf } = await loadTodaysReminders(deps, plans);
     const unsent = plans.filter((plan) => recordsOf(plan).includes(undefined));
     const recorded = isCurrent
@@ -75,6 +82,7 @@ export const sendReminders =
     const earlierRecords = plans.filter((plan) => !unsent.includes(plan)).flatMap(recordsOf);
     return {
       count: recorded.length,
+      unheld: pending.length - plans.length,
       earlier: earlierRecords.filter((record) => record !== undefined),
     };
   };
@@ -91,12 +99,11 @@ const planReminder = async (deps: RemindDeps, nomination: Nomination): Promise<R
   if (!found || found.answer) return [];
   const stage = await refreshRecusals(deps, nomination, found);
   const day = toLocalDate(deps.clock.now()).replaceAll("-", "");
-  const [people, ...others] = await Promise.all([
+  const [people, others] = await Promise.all([
     loadEligibleResponders(deps)({ nomination, stage }),
-    buildNoReviewerAlerts(deps)(nomination, stage, day),
     buildQuestionReminders(deps)(nomination, stage, day),
   ]);
-  return [{ nomination, stage, people, others: others.flat() }];
+  return [{ nomination, stage, people, others }];
 };
 
 /**
@@ -124,19 +131,11 @@ const loadTodaysReminders = async (deps: RemindDeps, plans: readonly ReminderPla
   return { idFor, recordsOf };
 };
 
-type VotingScope = Parameters<Deps["sessions"]["listInProgress"]>[0][number];
-
 /** Loads the unfinished sessions that may be voting on any of the given nominations. */
 export const loadRelatedSessions =
   ({ sessions }: Pick<Deps, "sessions">) =>
   (nominations: readonly Nomination[]): Promise<readonly SessionSummary[]> =>
-    sessions.listInProgress(
-      nominations.flatMap(({ state, route, current, seasonId, clusterId }): VotingScope[] => {
-        const stage = state === "in-stage" ? route[current]?.name : undefined;
-        if (stage === "cluster-vote") return [{ seasonId, body: "cluster", clusterId }];
-        return stage === "council-vote" ? [{ seasonId, body: "council" }] : [];
-      }),
-    );
+    sessions.listInProgress(nominations.flatMap(votingScopes));
 
 /**
  * Saves the `reminded` event. Returns an empty list if the nomination has changed in the meantime.
@@ -161,6 +160,20 @@ const recordReminder = async (
   } catch (error) {
     if (!(error instanceof StaleWrite)) throw error;
     return [];
+  }
+};
+
+/** Stores the recusals that leave nobody to remind, so that the desk's pages show the cause. */
+const saveRecusals = async (
+  { nominations }: RemindDeps,
+  { nomination, stage }: ReminderPlan,
+): Promise<void> => {
+  if (!stage.recused?.length) return;
+  try {
+    await nominations.save({ before: nomination, after: nomination, stage, events: [] });
+  } catch (error) {
+    // The nomination has moved on, so these recusals no longer matter.
+    if (!(error instanceof StaleWrite)) throw error;
   }
 };
 

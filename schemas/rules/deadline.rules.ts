@@ -6,6 +6,8 @@ import {
   type WaitPolicy,
 } from "../catalogue/reminder-policy.ts";
 import { consultRules } from "../catalogue/consult-rules.ts";
+import { getStageRule } from "../catalogue/stages.ts";
+import type { Decision } from "../decision.ts";
 import type { Nomination } from "../nomination.ts";
 import type { Instant } from "../primitives.ts";
 import { endOfDay } from "../values/dates.ts";
@@ -104,11 +106,22 @@ export const draftDeadline = (
 ): DeadlineFacts =>
   deadlineFacts({ party: "officer", since: createdAt, due: endOfDay(closes) }, now);
 
+type SignatureWait = Pick<Decision, "due" | "extensions" | "openedAt">;
+
+/**
+ * Returns the deadline for a decision's signature. Earlier releases renewed `due` once it had
+ * passed, so it counts only up to the original deadline or the last recorded extension.
+ */
+export const signatureDue = ({ openedAt, due = openedAt, extensions }: SignatureWait): Instant => {
+  const original = dueAfterWorkingDays(openedAt, getStageRule("decision").workingDays);
+  return extensions?.at(-1)?.to ?? (due < original ? due : original);
+};
+
 /** Returns the deadline facts of a decision that awaits its signature. */
-export const signatureDeadline = (
-  { openedAt, due = openedAt }: { readonly openedAt: Instant; readonly due?: Instant | undefined },
-  now: Instant,
-): DeadlineFacts => deadlineFacts({ party: "chairman", since: openedAt, due }, now);
+export const signatureDeadline = (decision: SignatureWait, now: Instant): DeadlineFacts => {
+  const { openedAt: since, extensions } = decision;
+  return deadlineFacts({ party: "chairman", since, due: signatureDue(decision), extensions }, now);
+};
 
 /** Returns the deadline facts of an objection that the desk has yet to answer. */
 export const objectionDeadline = (since: Instant, now: Instant): DeadlineFacts =>

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
+import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { deskMessages } from "../../functions/desk/board/desk.messages.ts";
-import { stallMessages } from "../../functions/desk/board/stalls.messages.ts";
 import { manifest } from "../../functions/manifest.ts";
 import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
@@ -34,15 +33,15 @@ const personOf = (address: string) => demoPeople.find(({ email }) => email === a
  * Returns a nomination's row in the desk's list of stalled nominations, or "" if it is not listed.
  */
 const stalledRow = async ({ name }: Pick<TestNomination, "name">, on = season): Promise<string> => {
-  const { text } = await (await signedInBrowser(on.url, demoUsers.desk)).open("/desk");
-  const [, stalled = ""] = text.split(stallMessages.vi.title);
-  const [rows = ""] = stalled.split(deskMessages.vi.all);
-  return rows.split("\nChọn ").find((row) => row.startsWith(name)) ?? "";
+  const { html } = await (await signedInBrowser(on.url, demoUsers.desk)).open("/desk");
+  const rows = parse(html).querySelectorAll(".stalls > li");
+  return rows.map((row) => row.structuredText).find((row) => row.includes(name)) ?? "";
 };
 const remind = async ({ id }: TestNomination) => {
   const desk = await signedInBrowser(season.url, demoUsers.desk);
-  const page = await desk.send(await desk.open("/desk"), postsTo(`/desk/nominations/${id}/remind`));
-  expect(page.text).toContain("Đã nhắc");
+  const trace = await desk.open(`/nominations/${id}`);
+  const page = await desk.send(trace, postsTo(`/desk/nominations/${id}/remind`));
+  expect(page.text).toContain("Đã gửi thư nhắc");
 };
 const reviewBy = async (
   address: string,
@@ -76,7 +75,6 @@ it("lists nominations that are overdue, abandoned or awaiting an opinion, until 
     until: "2022-10-20",
   });
 
-  await season.advanceTime(hour);
   expect(await stalledRow(asked)).toContain("Đang chờ ý kiến của Chi cục Thuế Chư Sê");
   await remind(asked);
   expect(await stalledRow(asked)).toBe("");

@@ -45,8 +45,8 @@ describe("an earlier review link stops working, with an explanation, after", () 
     for (const secondsLater of [0, 86_400]) {
       await season.advanceTime(secondsLater * 1000);
       const desk = await signedInBrowser(season.url, demoUsers.desk);
-      const page = await desk.send(await desk.open("/desk"), remind);
-      expect(page.text).toContain("Đã nhắc");
+      const page = await desk.send(await desk.open(`/nominations/${nomination.id}`), remind);
+      expect(page.text).toContain("Đã gửi thư nhắc");
     }
     await expectRevoked(old, nomination, "Đã có thư mới thay thư này");
     const fresh = await linkOf(reviewer, nomination);

@@ -63,6 +63,8 @@ export const officerFixture = () => {
     random: { id: (kind: string) => anId(kind, (ids += 1)) },
     publicUrl: "http://suy-ton.example",
     sessions: { find: () => Promise.resolve(undefined) },
+    // No sweep runs in this fixture.
+    stalls: { findMany: () => Promise.resolve([]) },
     opinionScans: { listByMember: () => Promise.resolve([]), save: () => Promise.resolve() },
     files,
   });

@@ -1,4 +1,4 @@
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
@@ -7,7 +7,6 @@ import { FilterRow } from "../../platform/components/filter-row.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
 import { decisionLabel, formatCancellationReason } from "../decision-names.rules.ts";
@@ -41,10 +40,9 @@ export const DecisionTables = (props: Props) => {
   const { pageContext, seasons, season, signed, cancelled, waiting, earlierHref, now } = props;
   const { language } = pageContext;
   const messages = decisionListMessages[language];
-  const renderDueDate = ({ openedAt, state }: Decision) => {
-    if (state !== "waiting") return "";
-    // Use the original due date: earlier releases renewed `due` once it had passed.
-    const due = dueAfterWorkingDays(openedAt, getStageRule("decision").workingDays);
+  const renderDueDate = (decision: Decision) => {
+    if (decision.state !== "waiting") return "";
+    const due = signatureDue(decision);
     const day = formatLongDate(toLocalDate(due), language);
     return due < now ? <strong>{`${day} – ${messages.late}`}</strong> : day;
   };

@@ -97,6 +97,10 @@ export const decisionDetailMessages = defineMessages({
     editMerit: "Sửa",
     notices: {
       merit: { title: "Đã lưu câu thành tích", next: "Người ký sẽ đọc dự thảo với câu này." },
+      unheld: {
+        title: "Chưa gửi thư nhắc cho ai",
+        next: "Hiện không có ai ký được quyết định này. Người quản trị cần ghi người ký hoặc người ký thay.",
+      },
       reminded: { title: "Đã gửi thư nhắc", next: "Đường dẫn mới thay cho đường dẫn cũ." },
       before: {
         title: "Hôm nay đã nhắc rồi, nên không gửi thêm thư",
@@ -216,6 +220,10 @@ export const decisionDetailMessages = defineMessages({
     editMerit: "Edit",
     notices: {
       merit: { title: "The merit line was saved", next: "The signer will see it in the draft." },
+      unheld: {
+        title: "No reminder was sent",
+        next: "Nobody can sign this decision now. An administrator must appoint a signer or a stand-in.",
+      },
       reminded: { title: "Reminder sent", next: "The new link replaces the earlier one." },
       before: {
         title: "A reminder was already sent today, so no new email was sent",

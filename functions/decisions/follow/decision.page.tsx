@@ -1,3 +1,4 @@
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
@@ -27,7 +28,14 @@ import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
  * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a
  * reminder was already sent today.
  */
-export type DecisionNotice = "before" | "reminded" | "drafted" | "cancelled" | "changed" | "merit";
+export type DecisionNotice =
+  | "before"
+  | "reminded"
+  | "drafted"
+  | "cancelled"
+  | "changed"
+  | "merit"
+  | "unheld";
 
 /** The data shown on the desk's page for one decision. */
 type DecisionView = {
@@ -60,7 +68,7 @@ export const DecisionPage = (view: DecisionView) => {
     <Layout pageContext={pageContext} title={title}>
       {notice !== undefined && (
         <Notice
-          kind={notice === "changed" || notice === "before" ? "warning" : "done"}
+          kind={["changed", "before", "unheld"].includes(notice) ? "warning" : "done"}
           title={messages.notices[notice].title}
         >
           <p>{messages.notices[notice].next}</p>
@@ -116,7 +124,7 @@ const publicPath = (number: number, date: string) => verifyPath(number, yearOf(d
 const DecisionSummary = ({ pageContext, decision, signer }: DecisionView) => {
   const { language } = pageContext;
   const messages = decisionDetailMessages[language];
-  const { state, due, openedAt, amends, number } = decision;
+  const { state, openedAt, amends } = decision;
   const standing =
     state === "published" ? messages.standings[decisionLegalStatus(decision)] : undefined;
   return (
@@ -130,10 +138,8 @@ const DecisionSummary = ({ pageContext, decision, signer }: DecisionView) => {
                 value: signer === undefined ? messages.seatVacant : messages.chairman(signer),
               },
               { label: messages.since, value: formatDateTime(openedAt, language) },
+              { label: messages.due, value: formatDeadline(signatureDue(decision), pageContext) },
             ]
-          : []),
-        ...(due !== undefined && number === undefined && state === "waiting"
-          ? [{ label: messages.due, value: formatDeadline(due, pageContext) }]
           : []),
         ...(amends
           ? [

@@ -7,7 +7,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildSignatureRequestEmails } from "../ask-signer.ts";
+import { buildSignatureRequestEmails, loadEligibleSigners } from "../ask-signer.ts";
 import { loadDecisionForDesk } from "../find-decision.ts";
 
 const dependencies = [
@@ -32,10 +32,12 @@ export const remindSigner =
     form,
   }: Pick<SignedInRequest, "viewer" | "params" | "form">): Promise<Reply> => {
     const { decision } = await loadDecisionForDesk(deps)(viewer, params["id"]);
-    const redirectWith = (notice: "before" | "changed" | "reminded") =>
+    const redirectWith = (notice: "before" | "changed" | "reminded" | "unheld") =>
       seeOther(`/decisions/${decision.id}?said=${notice}`);
     const { state, version, remindedAt } = decision;
     if (state !== "waiting" || form.get("form") !== String(version)) return redirectWith("changed");
+    if ((await loadEligibleSigners(deps)(decision)).eligible.length === 0)
+      return redirectWith("unheld");
     const today = toLocalDate(deps.clock.now());
     if (
       remindedAt !== undefined &&

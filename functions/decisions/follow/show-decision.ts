@@ -68,6 +68,7 @@ const notices: readonly DecisionNotice[] = [
   "cancelled",
   "changed",
   "merit",
+  "unheld",
 ];
 
 export const handler = page({

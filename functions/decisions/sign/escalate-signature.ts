@@ -1,4 +1,4 @@
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import { EscalateSignatureInput, EscalateSignatureOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -33,8 +33,7 @@ export const escalateSignature =
     if (decision.state === "cancelled") return { outcome: "cancelled", seconds: 1 };
     if (decision.state !== "waiting") return { outcome: "approved", seconds: 1 };
     const now = deps.clock.now();
-    // Earlier releases renewed a missed deadline, which the desk's pages did not show.
-    const due = dueAfterWorkingDays(decision.openedAt, getStageRule("decision").workingDays);
+    const due = signatureDue(decision);
     if (decision.due !== undefined && decision.due > due)
       await deps.decisions.save({ ...decision, due });
     const until = now < due ? due : dueAfterWorkingDays(now, checkWorkingDays);

@@ -1,3 +1,4 @@
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
@@ -71,7 +72,7 @@ export const SignDecisionPage = (props: Props) => {
   const { pageContext, decision, season, paper, withdrawn, changed, proof } = props;
   const { language } = pageContext;
   const messages = signMessages[language];
-  const due = formatDeadline(decision.due ?? decision.openedAt, pageContext);
+  const due = formatDeadline(signatureDue(decision), pageContext);
   const names = withdrawn.map(({ nominee }) => nominee.name).join("; ");
   if (!paper) {
     return (

@@ -1,12 +1,14 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { CsrfField } from "../../platform/components/field.tsx";
 import type { UnreachedRecipient } from "../../platform/mails/unreached.rules.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
 import { decisionLabel } from "../decision-names.rules.ts";
@@ -64,14 +66,10 @@ export const PendingSignaturesPage = ({ pageContext, email, waiting, now, notice
             rows={[
               { label: messages.concerned, value: formatAwardeeCount(decision.awardees, language) },
               { label: messages.since, value: formatDateTime(decision.openedAt, language) },
-              ...(decision.due === undefined
-                ? []
-                : [
-                    {
-                      label: messages.due,
-                      value: `${formatLongDate(toLocalDate(decision.due), language)}${decision.due < now ? ` (${messages.late})` : ""}`,
-                    },
-                  ]),
+              {
+                label: messages.due,
+                value: formatDeadline(signatureDue(decision), { language, now }),
+              },
               ...(missed ? [{ label: messages.mail, value: messages.missed[missed] }] : []),
             ]}
           />

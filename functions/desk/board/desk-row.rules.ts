@@ -5,7 +5,7 @@ import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
 import type { DeskRow } from "../desk.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
-import { stallMessages } from "./stalls.messages.ts";
+import { formatStallReason, stallMessages } from "../../nominations/follow/stalls.messages.ts";
 
 /** Returns the localised title of a row's current stage, noting if the nomination was returned. */
 export const stageTitle = ({ nomination }: DeskRow, language: Language): string => {
@@ -14,7 +14,7 @@ export const stageTitle = ({ nomination }: DeskRow, language: Language): string 
   return nomination.state === "returned" ? deskMessages[language].returnedFrom(title) : title;
 };
 
-/** Stall kinds that a row detects from its own data, so the sweep's finding would repeat them. */
+/** Stall kinds that a row detects from its own data, so its stall would repeat them. */
 const kindsShownByRow: ReadonlySet<StallKind> = new Set([
   "no-cluster",
   "recused",
@@ -22,24 +22,33 @@ const kindsShownByRow: ReadonlySet<StallKind> = new Set([
   "vacant",
 ]);
 
-/** Returns the localised reason why a nomination has stalled. */
-export const formatStallReason = ({ kind, names, why }: Stall, language: Language): string => {
-  const messages = stallMessages[language];
-  return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
-};
+/** Returns who holds a row's nomination: the people, then their organisation. */
+export const formatHolder = ({ holder }: DeskRow, language: Language): string =>
+  [holder.people.join(", ") || deskMessages[language].nobody, holder.organisation]
+    .filter((part) => part !== "")
+    .join(", ");
 
 /** Returns the localised "since <date>" text of a stall. */
 export const formatStallSince = ({ since }: Stall, language: Language): string =>
   stallMessages[language].since(formatShortDate(toLocalDate(since)));
 
+/** Says for each holder without an email whether it bounced or is still being retried. */
+export const describeUnreached = (
+  { unreached }: DeskRow,
+  language: Language,
+): readonly string[] => {
+  const messages = deskMessages[language];
+  return unreached.map(({ name, mail }) =>
+    (mail === "bounced" ? messages.bounced : messages.notSent)(name),
+  );
+};
+
 /** Returns localised descriptions of the problems that block a row's nomination. */
 export const describeRowProblems = (row: DeskRow, language: Language): readonly string[] => {
-  const { nomination, holder, unreached, allRecused, stall } = row;
+  const { nomination, holder, allRecused, stall } = row;
   const messages = deskMessages[language];
   return [
-    ...unreached.map(({ name, mail }) =>
-      (mail === "bounced" ? messages.bounced : messages.notSent)(name),
-    ),
+    ...describeUnreached(row, language),
     ...(lacksCluster(nomination) ? [messages.noCluster] : []),
     ...(allRecused && holder.people.length > 0 ? [messages.recused] : []),
     ...(stall && !kindsShownByRow.has(stall.kind)

@@ -1,14 +1,14 @@
+import { nominationMessages } from "../../nominations/follow/nomination.messages.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Messages for the appraisal desk's list of open nominations. */
 export const deskMessages = defineMessages({
   vi: {
     title: "Hồ sơ đang xét",
-    lead: "Trước hết là hồ sơ đang vướng: ở chỗ ai, vì sao. Sau đó là mọi hồ sơ, hạn gần nhất ở trên.",
-    all: "Tất cả, theo hạn",
+    caption: "Hồ sơ không vướng, hạn gần nhất ở trên",
     season: "Toàn cảnh đợt xét và dự báo hồ sơ trễ hạn",
     counts: (shown: number, late: number) =>
-      late === 0 ? `${shown} hồ sơ` : `${shown} hồ sơ, ${late} quá hạn`,
+      late === 0 ? `${shown} hồ sơ không vướng` : `${shown} hồ sơ khác, ${late} quá hạn`,
     more: "Xem tiếp",
     first: "Về đầu danh sách",
     download: "Tải bảng Excel",
@@ -25,6 +25,8 @@ export const deskMessages = defineMessages({
         : "Chưa thấy hồ sơ nào khớp; xem tiếp để tìm trong phần sau của danh sách.",
     filter: {
       label: "Lọc hồ sơ",
+      find: "Tìm",
+      others: "Lọc theo đợt xét, bước, tỉnh",
       name: "Tên đối tượng hoặc người đang giữ",
       season: "Đợt xét",
       stage: "Bước",
@@ -40,7 +42,6 @@ export const deskMessages = defineMessages({
       holder: "Đang ở",
       since: "Từ",
       due: "Hạn",
-      act: "Việc có thể làm",
       award: "Hình thức khen thưởng",
       province: "Tỉnh, thành phố",
       people: "Người giữ",
@@ -54,15 +55,12 @@ export const deskMessages = defineMessages({
     notSent: (name: string) => `Thư gửi ${name} chưa đi được, hệ thống đang gửi lại`,
     recused: "Không được tự thẩm định: hãy chuyển nơi khác thẩm định",
     noCluster: "Chưa có cụm thi đua: hãy xếp cụm",
-    remind: "Nhắc lại",
-    draft: "Lập quyết định",
-    reassign: "Chuyển nơi khác thẩm định",
-    aboutNominee: (name: string) => `– ${name}`,
+    remindedOn: (day: string) => `đã nhắc ${day}`,
+    desk: "Ban Tổ chức cán bộ",
     objections: "Có ý kiến phản đối chờ trả lời",
     objected: (day: string, count: number) =>
       count === 1 ? `từ ${day}` : `từ ${day}, ${count} ý kiến`,
     waiting: {
-      title: "Đang chờ",
       unreached: (names: string) => `Thư chưa tới: ${names}`,
       sessions: (count: number) => `${count} phiên chưa xong`,
       session: (title: string, closes: string) => `${title}, đóng ${closes}`,
@@ -85,7 +83,7 @@ export const deskMessages = defineMessages({
       },
       reassigned: {
         title: "Đã chuyển hồ sơ",
-        next: "Người nhận vừa được gửi thư kèm đường dẫn riêng; đường dẫn cũ không còn dùng được.",
+        next: "Người nhận được báo trong thư việc của ngày: hôm nay, hoặc sáng ngày làm việc tới. Đường dẫn cũ không còn dùng được.",
       },
       changed: {
         title: "Thao tác vừa rồi không có tác dụng",
@@ -95,22 +93,22 @@ export const deskMessages = defineMessages({
         title: `Đã xử lý ${done} hồ sơ`,
         next:
           left === 0
-            ? "Những ai có việc vừa được gửi thư."
-            : `${left} hồ sơ còn lại giữ nguyên: thao tác không áp dụng được, hồ sơ vừa thay đổi, hoặc nơi đang giữ đã được nhắc hôm nay.`,
+            ? "Thư nhắc đi ngay; việc mới chuyển được báo trong thư việc của ngày."
+            : `${left} hồ sơ còn lại giữ nguyên: thao tác không áp dụng được, hồ sơ vừa thay đổi, không có ai để nhắc, hoặc nơi đang giữ đã được nhắc hôm nay.`,
       }),
+      unheld: nominationMessages.vi.said.unheld,
       none: {
         title: "Chưa chọn hồ sơ nào",
-        next: "Hãy đánh dấu các hồ sơ trong danh sách rồi bấm lại.",
+        next: "Hãy bấm nút của một nhóm hồ sơ đang vướng.",
       },
     },
   },
   en: {
     title: "Open nominations",
-    lead: "Stalled nominations with their holders and reasons, then all open nominations by due date.",
-    all: "All, by due date",
+    caption: "Nominations that are not stalled, earliest due date first",
     season: "The season at a glance, and what will be late",
     counts: (shown: number, late: number) =>
-      `${shown} ${shown === 1 ? "nomination" : "nominations"}${late === 0 ? "" : `, ${late} overdue`}`,
+      late === 0 ? `${shown} not stalled` : `${shown} more, ${late} overdue`,
     more: "See more",
     first: "Back to the start",
     download: "Download as a spreadsheet",
@@ -127,6 +125,8 @@ export const deskMessages = defineMessages({
         : "No matches so far. Choose “See more” to search the rest of the list.",
     filter: {
       label: "Filter nominations",
+      find: "Search",
+      others: "Filter by season, stage or province",
       name: "Nominee or holder name",
       season: "Season",
       stage: "Stage",
@@ -142,7 +142,6 @@ export const deskMessages = defineMessages({
       holder: "Now with",
       since: "Since",
       due: "Due",
-      act: "What you can do",
       award: "Award",
       province: "Province",
       people: "Person",
@@ -156,15 +155,12 @@ export const deskMessages = defineMessages({
     notSent: (name: string) => `Mail to ${name} has not been sent yet and will be retried`,
     recused: "Conflict of interest: please reassign",
     noCluster: "Not in a cluster yet: please assign one",
-    remind: "Remind",
-    draft: "Draw up the decision",
-    reassign: "Reassign",
-    aboutNominee: (name: string) => `– ${name}`,
+    remindedOn: (day) => `reminded on ${day}`,
+    desk: "Appraisal desk",
     objections: "Objections awaiting an answer",
     objected: (day: string, count: number) =>
       count === 1 ? `since ${day}` : `since ${day}, ${count} of them`,
     waiting: {
-      title: "Waiting",
       unreached: (names: string) => `No mail has reached ${names}`,
       sessions: (count: number) => `${count} unfinished ${count === 1 ? "session" : "sessions"}`,
       session: (title: string, closes: string) => `${title}, closes ${closes}`,
@@ -188,7 +184,7 @@ export const deskMessages = defineMessages({
       },
       reassigned: {
         title: "Reassigned",
-        next: "The new holder was emailed a link. The old links no longer work.",
+        next: "The new holder is told in the daily email: today, or on the next working morning. The old links no longer work.",
       },
       changed: {
         title: "Nothing was done this time",
@@ -198,12 +194,13 @@ export const deskMessages = defineMessages({
         title: `Done for ${done}`,
         next:
           left === 0
-            ? "Everyone who needs to act was emailed."
-            : `${left} ${left === 1 ? "was" : "were"} skipped: the action does not apply, the nomination has just changed, or its holder was already reminded today.`,
+            ? "Reminders go out at once; reassigned work is announced in the daily email."
+            : `${left} ${left === 1 ? "was" : "were"} skipped: the action does not apply, the nomination has just changed, there is nobody to remind, or its holder was already reminded today.`,
       }),
+      unheld: nominationMessages.en.said.unheld,
       none: {
         title: "Nothing was selected",
-        next: "Tick nominations in the list and try again.",
+        next: "Use the button of a group of stalled nominations.",
       },
     },
   },

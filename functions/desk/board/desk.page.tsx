@@ -1,12 +1,13 @@
-import { stages } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { MailRecord } from "../../../schemas/mail.ts";
 import type { Objection } from "../../../schemas/objection.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { SessionSummary } from "../../../schemas/session.ts";
 import { decisionLabel } from "../../decisions/decision-names.rules.ts";
-import { CheckboxField, SelectField, TextField } from "../../platform/components/field.tsx";
-import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { stallMessages } from "../../nominations/follow/stalls.messages.ts";
+import { ActionList } from "../../platform/components/action-list.tsx";
+import { Fold } from "../../platform/components/fold.tsx";
+import type { Instant } from "../../../schemas/primitives.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
@@ -16,21 +17,36 @@ import { AlreadyRemindedNotice } from "../../nominations/reminded.page.tsx";
 import type { DeskRow } from "../desk.rules.ts";
 import { StalledSection } from "./stalled.page.tsx";
 import { isFiltered, type DeskFilter } from "./desk-filter.rules.ts";
+import { FilterForm } from "./desk-filter.page.tsx";
 import { DeskTable } from "./desk-table.page.tsx";
 import { deskMessages } from "./desk.messages.ts";
-import { OpenObjections, RemindSignerButton } from "./desk-sections.page.tsx";
+import type { StallGroup } from "./row-stall.rules.ts";
 import { OperationNotices, type OperationWarnings } from "./operation.page.tsx";
 
 /** Notices shown on the desk's list after an action, passed in the `said` query parameter. */
-export const deskNotices = ["reminded", "reassigned", "changed", "several", "none"] as const;
+export const deskNotices = [
+  "reminded",
+  "reassigned",
+  "changed",
+  "several",
+  "none",
+  "unheld",
+] as const;
 /** A notice shown on the desk's list after an action. */
 export type DeskNotice = (typeof deskNotices)[number];
 
 type Props = {
   readonly pageContext: PageContext;
-  /** The stalled section; undefined when it is not shown. */
-  readonly stalled: Pick<Parameters<typeof StalledSection>[0], "all" | "more" | "rows"> | undefined;
+  readonly now: Instant;
+  /** False while the user filters or pages through the list. */
+  readonly showsOverview: boolean;
+  readonly groups: readonly StallGroup[];
+  /** More nominations may be stalled than this page shows. */
+  readonly hasMoreStalled: boolean;
+  /** URL of the next page of stalls. */
+  readonly moreStalled: string | undefined;
   readonly warnings?: OperationWarnings;
+  /** The nominations that are not stalled. */
   readonly rows: readonly DeskRow[];
   readonly filter: DeskFilter;
   readonly seasons: readonly Season[];
@@ -52,15 +68,13 @@ type Props = {
   readonly bulkResult: { readonly done: number; readonly left: number };
 };
 
-/**
- * Renders the desk's board: stalled nominations, sessions and decisions in progress, and all open
- * nominations.
- */
+/** Renders the desk's board: the stalled nominations first, then the other open ones. */
 export const DeskPage = (props: Props) => {
-  const { pageContext, rows, filter, sessions, decisions, more, first, notice } = props;
+  const { pageContext, rows, groups, filter, showsOverview, more, first, notice } = props;
   const { language } = pageContext;
   const messages = deskMessages[language];
   const overdueCount = rows.filter(({ overdue }) => overdue).length;
+  const isEmpty = rows.length + groups.length + props.objections.length === 0;
   const empty = !isFiltered(filter)
     ? messages.none
     : more === undefined
@@ -72,37 +86,23 @@ export const DeskPage = (props: Props) => {
       {props.remindedBefore && (
         <AlreadyRemindedNotice language={language} mails={props.remindedBefore} />
       )}
-      <PageHead title={messages.title} lead={messages.lead} />
+      <PageHead title={messages.title} />
       {props.warnings && <OperationNotices language={language} {...props.warnings} />}
-      <p>
-        <a href="/desk/season">{messages.season}</a>
-      </p>
-      <OpenObjections language={language} objections={props.objections} />
-      {props.stalled && (
-        <>
-          <StalledSection pageContext={pageContext} sessions={sessions} {...props.stalled} />
-          <InProgressSection
-            pageContext={pageContext}
-            sessions={sessions}
-            decisions={decisions}
-            unreached={props.unreached}
-          />
-          <h2>{messages.all}</h2>
-        </>
+      {!showsOverview && <FilterForm {...props} />}
+      {(showsOverview || groups.length > 0) && (
+        <StalledSection {...props} more={props.moreStalled} />
       )}
-      <FilterForm {...props} />
-      <DeskTable
-        pageContext={pageContext}
-        rows={rows}
-        sessions={sessions}
-        caption={messages.counts(rows.length, overdueCount)}
-        empty={empty}
-      />
+      {rows.length > 0 && <h2>{messages.counts(rows.length, overdueCount)}</h2>}
+      {showsOverview && <FilterForm {...props} />}
+      {rows.length > 0 && <DeskTable language={language} rows={rows} />}
+      {isEmpty && <p class="empty">{empty}</p>}
+      {showsOverview && <InProgressFolds {...props} />}
       <div class="acts">
         {more !== undefined && <a href={more}>{messages.more}</a>}
         {first !== undefined && <a href={first}>{messages.first}</a>}
-        {rows.length > 0 && <a href={props.sheetHref}>{messages.download}</a>}
-        {rows.length > 0 && (
+        <a href="/desk/season">{messages.season}</a>
+        {!isEmpty && <a href={props.sheetHref}>{messages.download}</a>}
+        {!isEmpty && (
           <a href={`${props.sheetHref}${props.sheetHref.includes("?") ? "&" : "?"}as=csv`}>
             {messages.csv}
           </a>
@@ -126,7 +126,7 @@ const ActionNotice = ({
       </Notice>
     );
   }
-  const kind = notice === "changed" || notice === "none" ? "warning" : "done";
+  const kind = notice === "reminded" || notice === "reassigned" ? "done" : "warning";
   return (
     <Notice kind={kind} title={messages[notice].title}>
       <p>{messages[notice].next}</p>
@@ -134,73 +134,10 @@ const ActionNotice = ({
   );
 };
 
-const FilterForm = ({ pageContext: { language }, filter, seasons }: Props) => {
-  const messages = deskMessages[language].filter;
-  const all = { value: "", label: messages.all };
-  return (
-    <FilterRow
-      language={language}
-      action="/desk"
-      label={messages.label}
-      filtered={isFiltered(filter)}
-    >
-      <TextField
-        language={language}
-        name="name"
-        label={messages.name}
-        type="search"
-        value={filter.name}
-        maxlength={80}
-      />
-      <SelectField
-        language={language}
-        name="season"
-        label={messages.season}
-        value={filter.season}
-        options={[all, ...seasons.map(({ id, name }) => ({ value: id, label: name }))]}
-      />
-      <SelectField
-        language={language}
-        name="stage"
-        label={messages.stage}
-        value={filter.stage}
-        options={[
-          all,
-          ...Object.entries(stages).map(([value, { title }]) => ({
-            value,
-            label: title[language],
-          })),
-          { value: "returned", label: messages.returned },
-        ]}
-      />
-      <TextField
-        language={language}
-        name="province"
-        label={messages.province}
-        type="search"
-        value={filter.province}
-        maxlength={80}
-      />
-      <CheckboxField
-        language={language}
-        name="overdue"
-        label={messages.overdue}
-        checked={filter.overdueOnly}
-      />
-      <CheckboxField
-        language={language}
-        name="frozen"
-        label={messages.frozen}
-        checked={filter.frozenOnly}
-      />
-    </FilterRow>
-  );
-};
-
 type InProgressProps = Pick<Props, "pageContext" | "sessions" | "decisions" | "unreached">;
 
 /** Renders a summary of the sessions and decisions in progress, or nothing if there are none. */
-const InProgressSection = ({ pageContext, sessions, decisions, unreached }: InProgressProps) => {
+const InProgressFolds = ({ pageContext, sessions, decisions, unreached }: InProgressProps) => {
   const { language } = pageContext;
   const messages = deskMessages[language].waiting;
   const hasUnreached = ({ id }: { readonly id: string }) => (unreached.get(id) ?? []).length > 0;
@@ -208,13 +145,10 @@ const InProgressSection = ({ pageContext, sessions, decisions, unreached }: InPr
     hasUnreached({ id }) ? (
       <StateTag shape="alert" text={messages.unreached((unreached.get(id) ?? []).join(", "))} />
     ) : null;
-  if (sessions.length + decisions.length === 0) return null;
   return (
-    <section class="waiting" aria-labelledby="waiting">
-      <h2 id="waiting">{messages.title}</h2>
+    <>
       {sessions.length > 0 && (
-        <details open={sessions.some(hasUnreached)}>
-          <summary>{messages.sessions(sessions.length)}</summary>
+        <Fold title={messages.sessions(sessions.length)} open={sessions.some(hasUnreached)}>
           <ul>
             {sessions.map(({ id, title, closesAt }) => (
               <li>
@@ -225,11 +159,10 @@ const InProgressSection = ({ pageContext, sessions, decisions, unreached }: InPr
               </li>
             ))}
           </ul>
-        </details>
+        </Fold>
       )}
       {decisions.length > 0 && (
-        <details open={decisions.some(hasUnreached)}>
-          <summary>{messages.decisions(decisions.length)}</summary>
+        <Fold title={messages.decisions(decisions.length)} open={decisions.some(hasUnreached)}>
           <ul>
             {decisions.map((decision) => (
               <li>
@@ -241,14 +174,25 @@ const InProgressSection = ({ pageContext, sessions, decisions, unreached }: InPr
                   )}
                 </a>
                 <UnreachedTag id={decision.id} />
-                {decision.state === "waiting" && (
-                  <RemindSignerButton pageContext={pageContext} decision={decision} />
+                {decision.state === "waiting" && hasUnreached(decision) && (
+                  <ActionList
+                    pageContext={pageContext}
+                    actions={[
+                      {
+                        text: stallMessages[language].actions.remind,
+                        href: `/decisions/${decision.id}/remind`,
+                        fields: { form: String(decision.version) },
+                      },
+                    ]}
+                    about={decisionLabel(decision, language)}
+                    isPrimary={false}
+                  />
                 )}
               </li>
             ))}
           </ul>
-        </details>
+        </Fold>
       )}
-    </section>
+    </>
   );
 };

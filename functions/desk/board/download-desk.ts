@@ -6,20 +6,21 @@ import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { csvReply, xlsxReply, type Reply } from "../../platform/reply.ts";
-import { buildDeskRows } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
 import { parseDeskFilter } from "./desk-filter.rules.ts";
 import { buildDeskSheet } from "./desk-workbook.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 import { loadOpenNominations } from "./list-desk.ts";
-import { attachStalls } from "./stalled-rows.ts";
+import { loadRowsWithStalls, maxSessionsChecked } from "./stalled-rows.ts";
 
 const dependencies = [
   providers.clock,
+  providers.decisions,
   providers.mailRecords,
   providers.makeWorkbook,
   providers.nominations,
   providers.registry,
+  providers.sessions,
   providers.stalls,
 ];
 
@@ -43,14 +44,22 @@ export const downloadDesk =
     const rows: DeskRow[] = [];
     let cursor: string | undefined;
     do {
-      const [batch, undelivered] = await Promise.all([
+      const [batch, undelivered, sessions, seasons] = await Promise.all([
         loadOpenNominations(deps)(filter, cursor, batchSize),
         deps.mailRecords.listUndelivered(now),
+        deps.sessions.listUnfinished(maxSessionsChecked),
+        deps.registry.listSeasons(),
         // Prefetch: building the rows reads these from the request cache.
         deps.registry.listNonOfficerSeats(toLocalDate(now)),
       ]);
-      const pendingRows = buildDeskRows(deps, batch.items, undelivered, now);
-      rows.push(...(await attachStalls(deps)(batch.items, pendingRows)));
+      rows.push(
+        ...(await loadRowsWithStalls(deps)(batch.items, {
+          seasons,
+          sessions,
+          decisions: [],
+          undelivered,
+        })),
+      );
       cursor = batch.next;
     } while (cursor !== undefined && rows.length < limit);
     const isTruncated = cursor !== undefined || rows.length > limit;

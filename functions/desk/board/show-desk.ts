@@ -10,20 +10,17 @@ import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { listUnreachedNames } from "../../votes/unreached.rules.ts";
 import { loadRemindersFromQuery } from "../../nominations/reminded-today.ts";
-import { buildDeskRows } from "../desk-rows.ts";
 import { seatKey } from "../desk.rules.ts";
-import { loadStalledRows, attachStalls } from "./stalled-rows.ts";
+import { groupStalledRows } from "./row-stall.rules.ts";
+import { loadRecordedRows, loadRowsWithStalls, maxSessionsChecked } from "./stalled-rows.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
 import { loadOpenNominations } from "./list-desk.ts";
 
-/**
- * Limit on the sessions and on the decisions shown, those ending soonest first. Each kind has its
- * own full list.
- */
-const maxInProgress = 25;
+/** Limit on the decisions shown, oldest first. They have their own full list. */
+const maxDecisions = 25;
 
-/** Limit on the stalled nominations shown above the main list. */
+/** Limit on the recorded stalls shown besides those among the listed nominations. */
 const maxStalled = 20;
 
 const dependencies = [
@@ -66,8 +63,8 @@ export const showDesk =
       showsOverview ? deps.stalls.listBySeverity(maxStalled, stalledCursor) : undefined,
       loadOpenNominations(deps)(filter, cursor),
       deps.registry.listSeasons(),
-      deps.sessions.listUnfinished(maxInProgress),
-      showsOverview ? deps.decisions.listUnfinished(maxInProgress) : [],
+      deps.sessions.listUnfinished(maxSessionsChecked),
+      showsOverview ? deps.decisions.listUnfinished(maxDecisions) : [],
       deps.registry.listNonOfficerSeats(toLocalDate(now)),
       deps.mailRecords.listUndelivered(now),
       showsOverview ? deps.nominations.listOpenObjections() : [],
@@ -77,9 +74,10 @@ export const showDesk =
       .filter((seat) => seatKey(seat) === seatKey(signingSeat))
       .map(({ personId }) => personId);
     const mailsAbout = (id: string) => undelivered.get(id) ?? [];
-    const [stalled, rows, operation] = await Promise.all([
-      worstStalls && loadStalledRows(deps)(worstStalls.items),
-      attachStalls(deps)(list.items, buildDeskRows(deps, list.items, undelivered, now)),
+    const surroundings = { seasons, sessions: openSessions, decisions: openDecisions, undelivered };
+    const [recordedRows, rows, operation] = await Promise.all([
+      loadRecordedRows(deps)(worstStalls?.items ?? [], surroundings),
+      loadRowsWithStalls(deps)(list.items, surroundings),
       // Here it joins the rows' batch read.
       deps.operation.load(),
     ]);
@@ -96,15 +94,20 @@ export const showDesk =
     return htmlReply(
       DeskPage({
         pageContext,
-        stalled: stalled && {
-          rows: stalled,
-          all: query.get("all") === "yes",
-          more:
-            worstStalls?.next === undefined
-              ? undefined
-              : `/desk?${new URLSearchParams({ stalled: worstStalls.next }).toString()}#stalled`,
-        },
-        rows,
+        now,
+        showsOverview,
+        groups: groupStalledRows([...recordedRows, ...(stalledCursor === undefined ? rows : [])]),
+        hasMoreStalled:
+          worstStalls?.next !== undefined ||
+          (list.next !== undefined && rows.at(-1)?.overdue === true),
+        moreStalled:
+          worstStalls?.next === undefined
+            ? undefined
+            : `/desk?${new URLSearchParams({ stalled: worstStalls.next }).toString()}#stalled`,
+        rows: rows.filter(
+          ({ nomination, stall }) =>
+            !stall && !objections.some(({ nominationId }) => nominationId === nomination.id),
+        ),
         filter,
         seasons,
         sessions: openSessions,

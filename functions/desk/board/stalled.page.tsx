@@ -1,164 +1,178 @@
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import type { Objection } from "../../../schemas/objection.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import type { SessionSummary } from "../../../schemas/session.ts";
-import { Button, ButtonLink } from "../../platform/components/button.tsx";
-import { DataTable } from "../../platform/components/data-table.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
-import { StateTag } from "../../platform/components/state-tag.tsx";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import {
+  labelHelpActions,
+  listHelpActions,
+  type HelpAction,
+} from "../../nominations/follow/help.rules.ts";
+import { formatStallReason, stallMessages } from "../../nominations/follow/stalls.messages.ts";
+import { ActionList } from "../../platform/components/action-list.tsx";
+import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
-import { nominationFormId } from "../../nominations/follow/desk-actions.rules.ts";
-import { formatStallReason, formatStallSince } from "./desk-row.rules.ts";
-import { RowActions, NomineeCell } from "./desk-table.page.tsx";
+import { maxBulkSelection } from "../bulk/bulk-action.rules.ts";
+import type { StalledRow } from "../desk.rules.ts";
+import { describeUnreached, formatHolder, formatStallSince, stageTitle } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
-import type { StalledRow } from "../stall.rules.ts";
-import { stallMessages } from "./stalls.messages.ts";
+import type { StallGroup } from "./row-stall.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
-  readonly rows: readonly StalledRow[];
+  readonly groups: readonly StallGroup[];
+  /** Unanswered objections, oldest first. */
+  readonly objections: readonly Objection[];
   readonly sessions: readonly SessionSummary[];
-  /** Whether all rows are selected initially. */
-  readonly all: boolean;
-  /** URL of the next page. */
+  readonly now: Instant;
+  readonly hasMoreStalled: boolean;
+  /** URL of the next page of stalls. */
   readonly more: string | undefined;
 };
 
-/**
- * Id of the bulk action form. Checkboxes refer to it by id, because rows contain their own forms
- * and forms cannot nest.
- */
-const bulkFormId = "several";
+/** Nominees of a group that are shown without unfolding it. */
+const maxNamesShown = 3;
 
-/** Renders the stalled nominations, most severe first, with reason, holder and suggested action. */
-export const StalledSection = ({ pageContext, rows, sessions, all, more }: Props) => {
-  const { language } = pageContext;
-  const messages = stallMessages[language];
+const bulkUrl = (rows: readonly StalledRow[]): string => {
+  const ids = rows.slice(0, maxBulkSelection).map(({ nomination }) => `n=${nomination.id}`);
+  return `/desk/several?${ids.join("&")}`;
+};
+
+/** Renders the stalled nominations, one row per reason and holder, with the button that helps. */
+export const StalledSection = (props: Props) => {
+  const { pageContext, groups, objections, more } = props;
+  const messages = stallMessages[pageContext.language];
+  const objected = [...Map.groupBy(objections, ({ nominationId }) => nominationId).values()];
+  const rows = groups.flat();
+  const count = new Set([
+    ...rows.map(({ nomination }) => nomination.id),
+    ...objections.map(({ nominationId }) => nominationId),
+  ]).size;
   return (
     <section aria-labelledby="stalled">
-      <h2 id="stalled">{messages.title}</h2>
-      {rows.length > 0 && <p>{messages.lead}</p>}
-      <DataTable
-        caption={messages.caption}
-        captionHidden
-        columns={[
-          { key: "nominee", title: deskMessages[language].columns.nominee },
-          { key: "why", title: messages.columns.why },
-          { key: "holder", title: messages.columns.holder },
-          { key: "act", title: messages.columns.act },
-        ]}
-        rows={rows.map((row) => ({
-          nominee: <SelectCell row={row} pageContext={pageContext} chosen={all} />,
-          why: <StallReason row={row} pageContext={pageContext} />,
-          holder: (
-            <div>
-              {row.holder.organisation}
-              <span class="facts">{row.holder.people.join(", ")}</span>
-            </div>
-          ),
-          act: (
-            <RowActions row={row} pageContext={pageContext} sessions={sessions}>
-              <StallAction row={row} pageContext={pageContext} />
-            </RowActions>
-          ),
-        }))}
-        empty={messages.none}
-      />
-      {rows.length > 0 && (
-        <form class="acts" id={bulkFormId} method="get" action="/desk/several">
-          <Button kind="secondary">{messages.several}</Button>
-          {!all && <a href="/desk?all=yes#stalled">{messages.all}</a>}
+      <h2 id="stalled">
+        {count === 0 ? messages.none : messages.count(count, props.hasMoreStalled)}
+      </h2>
+      {count > 0 && (
+        <ol class="stalls">
+          {objected.map((list, index) => (
+            <ObjectionRow pageContext={pageContext} objections={list} isPrimary={index === 0} />
+          ))}
+          {groups.map((group, index) => (
+            <GroupRow {...props} group={group} isPrimary={objected.length + index === 0} />
+          ))}
+        </ol>
+      )}
+      {(groups.length > 1 || more !== undefined) && (
+        <div class="acts">
+          {groups.length > 1 && <a href={bulkUrl(rows)}>{messages.all}</a>}
           {more !== undefined && <a href={more}>{messages.more}</a>}
-        </form>
+        </div>
       )}
     </section>
   );
 };
 
-type CellProps = { readonly row: StalledRow; readonly pageContext: PageContext };
+type ObjectionRowProps = Pick<Props, "objections" | "pageContext"> & {
+  readonly isPrimary: boolean;
+};
 
-const SelectCell = ({ row, pageContext, chosen }: CellProps & { readonly chosen: boolean }) => {
-  const { id, nominee } = row.nomination;
+const ObjectionRow = ({ pageContext, objections, isPrimary }: ObjectionRowProps) => {
+  const [first] = objections;
+  if (!first) return null;
+  const messages = deskMessages[pageContext.language];
+  const { nominationId, nominee, at } = first;
+  const href = `/desk/nominations/${nominationId}/objections`;
   return (
-    <div class="choice pick">
-      <input
-        type="checkbox"
-        form={bulkFormId}
-        id={`pick-${id}`}
-        name="n"
-        value={id}
-        checked={chosen}
-      />
-      <label for={`pick-${id}`}>
-        <span class="hidden">{stallMessages[pageContext.language].choose(nominee.name)}</span>
-      </label>
-      <NomineeCell row={row} language={pageContext.language} />
-    </div>
+    <li>
+      <div>
+        <h3>{messages.objections}</h3>
+        <p>
+          <a href={`/nominations/${nominationId}`}>{nominee}</a>
+        </p>
+      </div>
+      <p>
+        {messages.objected(formatShortDate(toLocalDate(at)), objections.length)}
+        <span class="facts">{messages.desk}</span>
+      </p>
+      <div class="help">
+        <ActionList
+          pageContext={pageContext}
+          actions={[{ text: stallMessages[pageContext.language].actions.objection, href }]}
+          about={nominee}
+          isPrimary={isPrimary}
+        />
+      </div>
+    </li>
   );
 };
 
-/** Renders why and since when a nomination has stalled. */
-export const StallReason = ({ row: { stall }, pageContext: { language } }: CellProps) => (
-  <div>
-    <StateTag shape="alert" text={formatStallReason(stall, language)} />
-    <span class="facts">{formatStallSince(stall, language)}</span>
-  </div>
-);
+type GroupRowProps = Props & { readonly group: StallGroup; readonly isPrimary: boolean };
 
-/** Renders the action specific to this kind of stall, in addition to remind and reassign. */
-const StallAction = ({ row: { stall, nomination }, pageContext }: CellProps) => {
-  const { actions } = stallMessages[pageContext.language];
-  const hiddenLabel = (
-    <span class="hidden">
-      {" "}
-      {deskMessages[pageContext.language].aboutNominee(nomination.nominee.name)}
-    </span>
+const GroupRow = (props: GroupRowProps) => {
+  const { pageContext, group, isPrimary } = props;
+  const { language } = pageContext;
+  const messages = stallMessages[language];
+  const [first] = group;
+  const renderNominee = ({ nomination: { id, nominee, award, province } }: StalledRow) => (
+    <p>
+      <a href={`/nominations/${id}`}>{nominee.name}</a>{" "}
+      <span class="facts">
+        {getAward(award).name[language]}, {province}
+      </span>
+    </p>
   );
-  const link = (href: string, text: string) => (
-    <ButtonLink href={href} kind="secondary">
-      {text}
-      {hiddenLabel}
-    </ButtonLink>
-  );
-  const { kind, personId, sessionId } = stall;
-  const { holder } = nomination;
-  const isAdministrator = findViewerSeat(pageContext.viewer, ["administrator"]) !== undefined;
-  const canCorrectAddress =
-    (holder?.role === "officer" && sessionId === undefined) || isAdministrator;
-  if (kind === "adrift") {
-    return (
-      <form method="post" action="/desk/several">
-        <CsrfField pageContext={pageContext} />
-        <input type="hidden" name="n" value={`${nomination.id} ${nominationFormId(nomination)}`} />
-        <Button kind="secondary" name="act" value="run">
-          {actions.run}
-          {hiddenLabel}
-        </Button>
-      </form>
-    );
-  }
-  if (kind === "no-cluster") return link("/registry#clusters", actions.cluster);
-  // Council votes only: a cluster's leader opens its sessions and gets a reminder instead.
-  if (kind === "undecided" && holder?.role === "desk")
-    return link(`/sessions/new?season=${nomination.seasonId}&body=council`, actions.vote);
-  if (kind === "vacant" && holder) {
-    const { organisationId, role } = holder;
-    return isAdministrator ? (
-      link(`/registry/organisations/${organisationId}/people?role=${role}`, actions.appoint)
-    ) : (
-      <span class="facts">{actions.appointBy}</span>
-    );
-  }
-  if (personId !== undefined)
-    return (
-      <>
-        {sessionId !== undefined && link(`/sessions/${sessionId}`, actions.session)}
-        {canCorrectAddress ? (
-          link(`/registry/people/${personId}`, actions.address)
-        ) : (
-          <span class="facts">{actions.addressBy}</span>
+  return (
+    <li>
+      <div>
+        <h3>{formatStallReason(first.stall, language)}</h3>
+        {group.slice(0, maxNamesShown).map(renderNominee)}
+        {group.length > maxNamesShown && (
+          <details>
+            <summary>{messages.others(group.length - maxNamesShown)}</summary>
+            {group.slice(maxNamesShown).map(renderNominee)}
+          </details>
         )}
-      </>
-    );
-  return nomination.decisionId === undefined
-    ? null
-    : link(`/decisions/${nomination.decisionId}`, actions.decision);
+      </div>
+      <p>
+        {stageTitle(first, language)},{" "}
+        {first.stall.kind === "overdue"
+          ? uiMessages[language].due(formatShortDate(toLocalDate(first.stall.since)))
+          : formatStallSince(first.stall, language)}
+        <span class="facts">{formatHolder(first, language)}</span>
+        {describeUnreached(first, language).map((text) => (
+          <span class="facts">{text}</span>
+        ))}
+      </p>
+      <div class="help">
+        <ActionList
+          pageContext={pageContext}
+          actions={labelHelpActions(listGroupActions(props), language)}
+          about={messages.about(first.nomination.nominee.name, group.length - 1)}
+          isPrimary={isPrimary}
+        />
+      </div>
+    </li>
+  );
+};
+
+/** In a group, the actions that concern one nomination give way to the bulk action page. */
+const listGroupActions = (props: GroupRowProps): readonly HelpAction[] => {
+  const { pageContext, group, sessions, now } = props;
+  const [{ nomination, stall, decision, voteObstacle }] = group;
+  const actions = listHelpActions({
+    nomination,
+    stall,
+    voteObstacle,
+    sessions,
+    decision,
+    isAdministrator: findViewerSeat(pageContext.viewer, ["administrator"]) !== undefined,
+    returnTo: pageContext.path,
+    now,
+  });
+  const shared = actions.filter(({ href }) => !href?.startsWith("/desk/"));
+  return group.length === 1 || shared.length === actions.length
+    ? actions
+    : [...shared, { name: "several", href: bulkUrl(group) }];
 };

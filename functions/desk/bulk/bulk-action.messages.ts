@@ -11,7 +11,7 @@ export const bulkActionMessages = defineMessages({
       count === 0
         ? "Không nhắc được lúc này"
         : people === ""
-          ? `Ban Tổ chức cán bộ được báo về ${count} hồ sơ`
+          ? "Không có ai để nhắc"
           : `${people} nhận thư nhắc về ${count} hồ sơ, kèm đường dẫn`,
     act: "Việc cần làm",
     acts: {
@@ -41,7 +41,7 @@ export const bulkActionMessages = defineMessages({
       count === 0
         ? "Cannot be reminded now"
         : people === ""
-          ? `The appraisal desk is notified about ${count}`
+          ? "There is nobody to remind"
           : `${people}: an email reminder about ${count}, with a link`,
     act: "What to do",
     acts: {

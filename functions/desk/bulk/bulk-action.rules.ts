@@ -1,10 +1,13 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-actions.rules.ts";
+import {
+  nominationFormId,
+  canReassignStage,
+  canRemindHolder,
+} from "../../nominations/follow/desk-actions.rules.ts";
 import type { SessionScope } from "../../nominations/waiting/waiting.rules.ts";
-import { canRemindHolder } from "../desk.rules.ts";
 import type { SeatChoice } from "../reassign/reassign.rules.ts";
-import type { StalledRow } from "../stall.rules.ts";
+import type { StalledRow } from "../desk.rules.ts";
 
 /** Actions that the desk can apply to several nominations at once. `run` restarts the workflow. */
 export const bulkActions = ["remind", "reassign", "run"] as const;
@@ -33,12 +36,13 @@ export const selectionValue = ({ nomination }: Pick<SelectedNomination, "nominat
 /** Returns whether a bulk action applies to a selected nomination. */
 export const canApplyBulkAction = (
   act: BulkAction,
-  { nomination, stage, stall }: SelectedNomination,
+  { nomination, stage, stall, holder, allRecused }: SelectedNomination,
   sessions: readonly SessionScope[],
 ): boolean => {
   if (act === "run") return stall?.kind === "adrift";
   if (!stage || stage.answer) return false;
-  return act === "remind" ? canRemindHolder(nomination, sessions) : canReassignStage(nomination);
+  if (act === "reassign") return canReassignStage(nomination);
+  return holder.people.length > 0 && !allRecused && canRemindHolder(nomination, sessions);
 };
 
 /** Returns the seats that appear in every list of choices. */

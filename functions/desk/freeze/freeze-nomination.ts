@@ -3,6 +3,7 @@ import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import * as providers from "../../adapters/providers.ts";
+import { alignSignatureDeadline } from "../../decisions/align-signature-deadline.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
@@ -86,6 +87,7 @@ export const freezeNomination =
     if (result.outcome === "stale" || result.outcome === "not-under-way") {
       return showFreezePage(deps, { ...propsOf(result.nomination), stale: parsed }, 409);
     }
+    if (act === "lift") await alignSignatureDeadline(deps)(nomination.decisionId);
     if (act === "lift" && result.stage?.kind === "review")
       await sendDigestToHolders(deps)(result.stage.holder);
     return seeOther(noticeUrl(nomination, act));

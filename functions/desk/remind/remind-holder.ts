@@ -16,11 +16,12 @@ export const remindHolder =
     if (!seat) throw new Forbidden("Only the desk may send reminders");
     const nomination = await deps.nominations.find(params["id"] ?? "");
     if (!nomination) throw new NotFound("The nomination named in the URL was not found");
-    const { count, earlier } = await sendReminders(deps)(
+    const { count, earlier, unheld } = await sendReminders(deps)(
       [nomination],
       seat,
       form.get("form") === nominationFormId(nomination),
     );
+    if (unheld > 0) return seeOther(deskReturnUrl(form.get("to"), "unheld"));
     const outcome = count > 0 ? "reminded" : earlier.length > 0 ? "before" : "changed";
     const ids = earlier.map(({ id }) => id);
     return seeOther(deskReturnUrl(form.get("to"), outcome, ids));

@@ -5,7 +5,8 @@ import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { canRemindHolder, seatKey } from "../desk.rules.ts";
+import { canRemindHolder } from "../../nominations/follow/desk-actions.rules.ts";
+import { seatKey } from "../desk.rules.ts";
 import type { NominationWorkflowState } from "../reconcile-nomination.ts";
 
 /**

@@ -7,13 +7,17 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { listUnreachedBlockingQuorum } from "../../votes/unreached.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { canRemindHolder, areAllHoldersRecused, seatKey } from "../desk.rules.ts";
+import {
+  canRemindHolder,
+  areAllHoldersRecused,
+} from "../../nominations/follow/desk-actions.rules.ts";
+import { seatKey } from "../desk.rules.ts";
 import {
   needsHistoryReload,
   type SessionBelowQuorum,
   type StallFacts,
   detectStall,
-} from "../stall.rules.ts";
+} from "../../nominations/follow/stall.rules.ts";
 
 type StallRecorderDeps = Pick<
   Deps,
@@ -53,7 +57,7 @@ export const createStallRecorder =
      * reached.
      */
     const checkHolders = async (
-      { id, holder }: Nomination,
+      { id, holder, decisionId }: Nomination,
       stage: StageRecord | undefined,
     ): Promise<Pick<StallFacts, "nobody" | "unreached">> => {
       const isOffice = holder !== undefined && holder.role !== "officer";
@@ -63,7 +67,9 @@ export const createStallRecorder =
         ? (holdersBySeat.get(seatKey(holder)) ?? []).map(({ personId }) => personId)
         : [];
       const nobody = areAllHoldersRecused(stage, holderIds) ? "recused" : undefined;
-      const mails = [id, ...holderIds].flatMap((key) => undelivered.get(key) ?? []);
+      const mails = [id, decisionId ?? [], holderIds]
+        .flat()
+        .flatMap((key) => undelivered.get(key) ?? []);
       if (!holder || mails.length === 0) return { nobody, unreached: [] };
       const ids = (await registry.listSeatHolders(holder, today)).map(({ person }) => person.id);
       return {

@@ -4,6 +4,7 @@ import type { Decision } from "../../../schemas/decision.ts";
 import { countDueReminders, signatureDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isWorkingHour } from "../../../schemas/values/working-days.ts";
+import { alignSignatureDeadline } from "../../decisions/align-signature-deadline.ts";
 import { buildSignatureRequestEmails } from "../../decisions/ask-signer.ts";
 import { loadFrozenAwardees } from "../../decisions/listed-nominations.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -35,7 +36,9 @@ export const sendSignatureReminders = async (
   return sent.reduce<number>((sum, count) => sum + (count ?? 0), 0);
 };
 
-const remindOfSignature = async (deps: SignatureDeps, decision: Decision): Promise<number> => {
+const remindOfSignature = async (deps: SignatureDeps, listed: Decision): Promise<number> => {
+  const decision = await alignSignatureDeadline(deps)(listed.id);
+  if (!decision) return 0;
   const now = deps.clock.now();
   const deadline = signatureDeadline(decision, now);
   const number = countDueReminders(deadline, now);

@@ -2,6 +2,7 @@ import { isGeneratedSlot, slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
+import { Fold } from "../../platform/components/fold.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
 import {
   pendingHeadName,
@@ -21,9 +22,47 @@ import { scoreMessages } from "../scores/scores.messages.ts";
 import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { nominationMessages } from "./nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
+import { traceMessages } from "./trace.messages.ts";
 
-/** Renders a dossier's task list and a button for the next step. */
+/** Renders a draft's task list, and a button for the next step. A returned dossier has only the button. */
 export const DossierTasks = (view: NominationView) => {
+  const messages = nominationMessages[view.pageContext.language];
+  const { tasks, next, submit } = planTasks(view);
+  // A unit that has not pledged must do that first, from the notice at the top of the page.
+  const kind = view.unpledged.length > 0 ? "secondary" : "primary";
+  const button = !view.hasMissedSeason && (
+    <div class="acts">
+      <ButtonLink href={next ?? `/nominations/${view.nomination.id}/submit`} kind={kind}>
+        {next === undefined ? submit : messages.continue}
+      </ButtonLink>
+    </div>
+  );
+  return view.nomination.state === "returned" ? (
+    <>{button}</>
+  ) : (
+    <section aria-labelledby="to-do">
+      <h2 id="to-do">{messages.toDo}</h2>
+      <TaskList language={view.pageContext.language} items={tasks} />
+      {button}
+    </section>
+  );
+};
+
+/** Renders a returned dossier's task list, folded, because most of it needs no change. */
+export const DossierTasksFold = (view: NominationView) => {
+  const { language } = view.pageContext;
+  const { folds } = traceMessages[language];
+  const { tasks } = planTasks(view);
+  const doneCount = tasks.filter(({ state }) => state === "done").length;
+  return (
+    <Fold title={folds.tasks} result={folds.tasksDone(doneCount)}>
+      <TaskList language={language} items={tasks} />
+    </Fold>
+  );
+};
+
+/** Lists a dossier's tasks, with the URL of the next one and the label of the last. */
+const planTasks = (view: NominationView) => {
   const { pageContext, nomination, checklist, unpledged } = view;
   const { language } = pageContext;
   const messages = nominationMessages[language];
@@ -39,43 +78,23 @@ export const DossierTasks = (view: NominationView) => {
     pendingHeadName(nomination) !== undefined,
   );
   const submit = nomination.dossierVersion > 0 ? messages.answer : messages.submit;
-  // A unit that has not pledged must do that first, from the notice at the top of the page.
   const needsPledge = unpledged.length > 0;
-  const kind = needsPledge ? "secondary" : "primary";
-  return (
-    <section aria-labelledby="to-do">
-      <h2 id="to-do">{messages.toDo}</h2>
-      <TaskList
-        language={language}
-        items={[
-          textTask(checklist, nominationUrl, unanswered, language),
-          ...slotTasks(checklist, nominationUrl, language, nomination),
-          {
-            title: submit,
-            ...(gaps === 0 && { href: `${nominationUrl}/submit` }),
-            ...(!view.hasMissedSeason && {
-              hint: gaps === 0 ? messages.completeNext : messages.gaps(openCount),
-            }),
-            state: next === undefined && !needsPledge ? "missing" : "waiting",
-            stateLabel: view.hasMissedSeason
-              ? missedSeasonMessages[language].state
-              : needsPledge || gaps > 0
-                ? messages.notYet
-                : next
-                  ? messages.mendFirst
-                  : messages.complete,
-          },
-        ]}
-      />
-      {!view.hasMissedSeason && (
-        <div class="acts">
-          <ButtonLink href={next ?? `${nominationUrl}/submit`} kind={kind}>
-            {next === undefined ? submit : messages.continue}
-          </ButtonLink>
-        </div>
-      )}
-    </section>
-  );
+  const submitTask: Task = view.hasMissedSeason
+    ? { title: submit, state: "waiting", stateLabel: missedSeasonMessages[language].state }
+    : {
+        title: submit,
+        ...(gaps === 0 && { href: `${nominationUrl}/submit` }),
+        hint: gaps === 0 ? messages.completeNext : messages.gaps(openCount),
+        state: next === undefined && !needsPledge ? "missing" : "waiting",
+        stateLabel:
+          needsPledge || gaps > 0 ? messages.notYet : next ? messages.mendFirst : messages.complete,
+      };
+  const tasks = [
+    textTask(checklist, nominationUrl, unanswered, language),
+    ...slotTasks(checklist, nominationUrl, language, nomination),
+    submitTask,
+  ];
+  return { tasks, next, submit };
 };
 
 /**

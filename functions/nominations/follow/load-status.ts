@@ -23,29 +23,28 @@ import { loadScoringScale } from "../scoring-scale.ts";
 import { listConfirmableFacts } from "../confirm/writing.rules.ts";
 import { getStageRoute } from "../submit/routes.rules.ts";
 import { type NominationStatus, buildProgressTrack } from "./status.rules.ts";
-import { buildNominationTimeline } from "./timeline.rules.ts";
+import { buildNominationTimeline, isHistory } from "./timeline.rules.ts";
 
 const maxVersionsShown = 10;
 
-/**
- * Loads everything for a nomination's status page: holder, route, checklist, versions and timeline.
- * Throws `NotFound` unless the viewer may read it.
- */
+type StatusDeps = Pick<
+  Deps,
+  "clock" | "decisions" | "digester" | "mailRecords" | "nominations" | "registry"
+>;
+
+/** Loads a nomination's status by its id. Throws `NotFound` unless the viewer may read it. */
 export const loadNominationStatus =
-  (
-    deps: Pick<
-      Deps,
-      "clock" | "decisions" | "digester" | "mailRecords" | "nominations" | "registry"
-    >,
-  ) =>
-  async (
-    viewer: Viewer,
-    requestedId: string | undefined,
-    language: Language,
-  ): Promise<NominationStatus> => {
-    const nomination = await loadReadableNomination(deps)(viewer, requestedId);
+  (deps: StatusDeps) =>
+  async (viewer: Viewer, id: string | undefined, language: Language): Promise<NominationStatus> =>
+    loadStatusOf(deps)(viewer, await loadReadableNomination(deps)(viewer, id), language);
+
+/** Loads the holder, route, checklist, versions and timeline of a nomination that the viewer may read. */
+export const loadStatusOf =
+  (deps: StatusDeps) =>
+  async (viewer: Viewer, nomination: Nomination, language: Language): Promise<NominationStatus> => {
     const { nominations, registry, mailRecords, clock } = deps;
     const { id, seasonId, ownerId, holder, award, state } = nomination;
+    const isDesk = findFreezeSeat(viewer) !== undefined;
     const now = clock.now();
     const [season, owner, files, events, allMails, versions, holders, amended] = await Promise.all([
       registry.findSeason(seasonId),
@@ -96,13 +95,11 @@ export const loadNominationStatus =
       versions,
       amended,
       frozenBy: names.people.find((entry) => entry.id === nomination.frozen?.by)?.name ?? "",
-      timeline: buildNominationTimeline(
-        events,
-        pastMails,
-        names,
-        language,
-        findFreezeSeat(viewer) !== undefined,
-      ),
+      holders: holders.map(({ person }) => person),
+      events,
+      mails: pastMails,
+      timeline: buildNominationTimeline(events, pastMails, names, language, isDesk),
+      history: buildNominationTimeline(events.filter(isHistory), [], names, language, isDesk),
     };
   };
 

@@ -9,6 +9,8 @@ import { dossierMessages } from "../dossier.messages.ts";
 import { nominationMessages } from "./nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 import { DossierFileList, ProvinceSubmissionFiles } from "../dossier-parts.page.tsx";
+import { Fold } from "../../platform/components/fold.tsx";
+import { traceMessages } from "./trace.messages.ts";
 import { meritRows } from "../merit.page.tsx";
 
 /** Renders a nomination's current text, pledge, scores and files. */
@@ -22,14 +24,15 @@ export const NominationFacts = ({
 }: NominationView) => {
   const { language } = pageContext;
   const messages = nominationMessages[language];
+  const { folds } = traceMessages[language];
+  const lines = nomination.scoreSheet?.lines ?? [];
   const labels = dossierMessages[language];
   const { nominee, achievements, earlierAwards } = nomination;
   const text = (value: string) => (value === "" ? <span class="muted">{labels.none}</span> : value);
   const files = checklist.slots.flatMap((entry) => entry.files);
   return (
     <>
-      <section aria-labelledby="about">
-        <h2 id="about">{messages.about}</h2>
+      <Fold title={messages.about} result={folds.about}>
         <SummaryList
           rows={[
             { label: labels.award, value: getAward(nomination.award).name[language] },
@@ -43,32 +46,28 @@ export const NominationFacts = ({
             { label: labels.fields.earlierAwards, value: text(earlierAwards) },
           ]}
         />
-      </section>
+      </Fold>
       {pledge && (
-        <section aria-labelledby="pledge">
-          <h2 id="pledge">{pledgeMessages[language].title}</h2>
+        <Fold title={pledgeMessages[language].title} result={String(season.year)}>
           <PledgeSummary language={language} pledge={pledge} lines={nomination.scoreSheet?.lines} />
-        </section>
+        </Fold>
       )}
       {nomination.scoreSheet && (
-        <section aria-labelledby="scores">
-          <h2 id="scores">{scoreMessages[language].tableTitle}</h2>
-          <details>
-            <summary>
-              {scoreMessages[language].inAll(
-                sumScoreColumn(nomination.scoreSheet.lines, "self") ?? "–",
-              )}
-            </summary>
-            <ScoreTable
-              language={language}
-              sheet={nomination.scoreSheet}
-              draft={nomination.dossierVersion === 0}
-            />
-          </details>
-        </section>
+        <Fold
+          title={scoreMessages[language].tableTitle}
+          result={folds.scores(
+            String(sumScoreColumn(lines, "self") ?? "–"),
+            sumScoreColumn(lines, "checked")?.toString(),
+          )}
+        >
+          <ScoreTable
+            language={language}
+            sheet={nomination.scoreSheet}
+            draft={nomination.dossierVersion === 0}
+          />
+        </Fold>
       )}
-      <section aria-labelledby="files">
-        <h2 id="files">{messages.files}</h2>
+      <Fold title={messages.files} result={folds.files(files.length)}>
         <ProvinceSubmissionFiles
           language={language}
           nomination={nomination}
@@ -83,7 +82,7 @@ export const NominationFacts = ({
             at={`/nominations/${nomination.id}/files`}
           />
         )}
-      </section>
+      </Fold>
     </>
   );
 };

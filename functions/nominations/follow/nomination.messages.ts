@@ -11,8 +11,7 @@ export const nominationMessages = defineMessages({
     draftLead: (closes: string) =>
       `Làm xong các mục dưới đây rồi nộp, hạn chót ${closes}. Mọi thứ đã điền và đã gửi đều được lưu.`,
     returnedTitle: "Hồ sơ được trả lại để bổ sung",
-    returnedLead: (stage: string) =>
-      `Chỉ cần sửa những mục ghi “Cần sửa” rồi nộp lại. Hồ sơ sẽ được xem xét tiếp ở bước: ${stage}.`,
+    returnedLead: (stage: string) => `Sửa xong và nộp lại, hồ sơ về thẳng bước: ${stage}.`,
     movingTo: (place: string) => `Hồ sơ đã nộp và đang được chuyển tới ${place}.`,
     next: (stage: string) => `Bước tiếp theo: ${stage}.`,
     nextIsLast: "Đây là bước cuối cùng.",
@@ -50,14 +49,12 @@ export const nominationMessages = defineMessages({
     mendFirst: "Sửa xong rồi nộp lại",
     withdraw: "Rút đề nghị này",
     discard: "Bỏ hồ sơ này",
-    track: "Hồ sơ đang ở đâu",
     about: "Về đề nghị này",
     files: "Giấy tờ trong hồ sơ",
     noFiles: "Chưa có giấy tờ nào.",
     versions: "Các lần đã nộp",
     versionTitle: (number: number, day: string) => `Lần ${number}, ${day}`,
     history: "Diễn biến",
-    earlier: (count: number) => `Xem ${count} việc trước đó`,
     writing: {
       title: "Hợp tác xã xác nhận",
       forWriter:
@@ -68,9 +65,6 @@ export const nominationMessages = defineMessages({
       ask: "Gửi hợp tác xã xác nhận",
       confirm: "Đọc và xác nhận",
     },
-    desk: "Ban Tổ chức cán bộ",
-    remind: "Nhắc người đang giữ hồ sơ",
-    reassign: "Chuyển nơi khác thẩm định",
     reviewByMail:
       "Để cho ý kiến về hồ sơ này, hãy mở đường dẫn trong thư hệ thống đã gửi cho ông/bà.",
     said: {
@@ -100,6 +94,10 @@ export const nominationMessages = defineMessages({
         title: "Báo cáo và tờ trình đã vào hồ sơ",
         next: "Nếu sau này sửa nội dung, hai giấy tờ phải được xác nhận lại.",
       },
+      unheld: {
+        title: "Chưa gửi thư nhắc cho ai",
+        next: "Không có ai đang giữ mà xử lý được hồ sơ này. Hãy ghi người phụ trách hoặc chuyển nơi khác.",
+      },
       reminded: { title: "Đã gửi thư nhắc", next: "Thư mới thay cho thư trước." },
       changed: {
         title: "Thao tác vừa rồi không có tác dụng",
@@ -114,7 +112,7 @@ export const nominationMessages = defineMessages({
       `Finish the items below and submit it by ${closes}. What you have entered and uploaded is saved.`,
     returnedTitle: "The dossier was returned for completion",
     returnedLead: (stage: string) =>
-      `Correct only what is marked “To correct” and submit again. It goes straight back to: ${stage}.`,
+      `Once corrected and submitted again, it goes straight back to: ${stage}.`,
     movingTo: (place: string) => `The dossier was submitted and is on its way to ${place}.`,
     next: (stage: string) => `Next: ${stage}.`,
     nextIsLast: "This is the last stage.",
@@ -154,14 +152,12 @@ export const nominationMessages = defineMessages({
     mendFirst: "Correct it first, then submit",
     withdraw: "Withdraw this nomination",
     discard: "Discard this dossier",
-    track: "Where the dossier is",
     about: "About this nomination",
     files: "Documents in the dossier",
     noFiles: "No documents yet.",
     versions: "Submitted versions",
     versionTitle: (number: number, day: string) => `No. ${number}, ${day}`,
     history: "What happened",
-    earlier: (count: number) => `Show ${count} earlier entries`,
     writing: {
       title: "Confirmed by the cooperative",
       forWriter:
@@ -172,9 +168,6 @@ export const nominationMessages = defineMessages({
       ask: "Ask the cooperative to confirm",
       confirm: "Read and confirm",
     },
-    desk: "Appraisal desk",
-    remind: "Remind the holder",
-    reassign: "Reassign",
     reviewByMail: "To review this dossier, open the link in the email sent to you.",
     said: {
       submitted: { title: "The dossier was submitted", next: "You will get a confirmation email." },
@@ -202,6 +195,10 @@ export const nominationMessages = defineMessages({
       confirmed: {
         title: "The report and letter are in the dossier",
         next: "If the text is changed later, they have to be confirmed again.",
+      },
+      unheld: {
+        title: "No reminder was sent",
+        next: "Nobody who may act holds this nomination. Appoint someone, or reassign it.",
       },
       reminded: { title: "A reminder was sent", next: "The new email replaces the previous one." },
       changed: {

@@ -1,4 +1,6 @@
 import { ButtonLink } from "../../platform/components/button.tsx";
+import { Fold } from "../../platform/components/fold.tsx";
+import { traceMessages } from "./trace.messages.ts";
 import { Notice } from "../../platform/components/notice.tsx";
 import { ConsultationsSection, PublicObjections, QuestionList } from "../questions.page.tsx";
 import { questionMessages } from "../ask/questions.messages.ts";
@@ -31,8 +33,13 @@ export const QuestionsSection = ({
   const messages = questionMessages[language];
   const canAsk = !is.owner && (is.reviewer || is.desk) && nomination.state === "in-stage";
   const askUrl = `/nominations/${nomination.id}/questions`;
+  const { folds } = traceMessages[language];
+  const asked = [...questions, ...consulted];
+  const count = asked.length + objections.length;
+  if (count === 0 && !canAsk && !nomination.published) return null;
+  const openCount = asked.filter(({ answer }) => !answer).length;
   return (
-    <>
+    <Fold title={folds.opinions} result={folds.open(count, openCount)}>
       {(questions.length > 0 || canAsk) && (
         <section aria-labelledby="questions">
           <h2 id="questions">{messages.title}</h2>
@@ -54,6 +61,6 @@ export const QuestionsSection = ({
         objections={objections}
         published={nomination.published}
       />
-    </>
+    </Fold>
   );
 };

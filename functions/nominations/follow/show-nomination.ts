@@ -9,7 +9,10 @@ import {
 } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadRemindersFromQuery } from "../reminded-today.ts";
-import { loadNominationStatus } from "./load-status.ts";
+import { loadReadableNomination } from "../find-nomination.ts";
+import { withAwaitedSeat } from "./desk-actions.rules.ts";
+import { loadTrace } from "./load-trace.ts";
+import { loadStatusOf } from "./load-status.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
 import type { NominationNotice } from "./status.rules.ts";
 
@@ -20,14 +23,26 @@ const dependencies = [
   providers.mailRecords,
   providers.nominations,
   providers.registry,
+  providers.sessions,
+  providers.stalls,
 ];
 
 /** Shows a nomination's status page: its stage, its holder and the next step. */
 export const showNomination =
   (deps: DepsFrom<typeof dependencies>) =>
   async ({ viewer, params, pageContext, query }: SignedInRequest): Promise<Reply> => {
-    const status = await loadNominationStatus(deps)(viewer, params["id"], pageContext.language);
-    const { nomination } = status;
+    const stored = await loadReadableNomination(deps)(viewer, params["id"]);
+    const { state, decisionId } = stored;
+    const decision =
+      state === "in-stage" && decisionId !== undefined
+        ? await deps.decisions.find(decisionId)
+        : undefined;
+    const nomination = withAwaitedSeat(stored, decision);
+    const pendingStatus = loadStatusOf(deps)(viewer, nomination, pageContext.language);
+    const [status, trace] = await Promise.all([
+      pendingStatus,
+      loadTrace(deps)(viewer, { nomination, decision }, pendingStatus),
+    ]);
     const desk = findDeskSeat(viewer) !== undefined;
     const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
     const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
@@ -35,6 +50,8 @@ export const showNomination =
       ShowNominationPage({
         ...status,
         pageContext,
+        now: deps.clock.now(),
+        trace,
         is: {
           owner: isOfficer || writer,
           writer,
@@ -53,6 +70,7 @@ const noticeCodes: readonly NominationNotice[] = [
   "saved",
   "sealed",
   "reminded",
+  "unheld",
   "changed",
   "frozen",
   "unfrozen",

@@ -1,6 +1,8 @@
 import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import { HolderLine } from "../../platform/components/holder-line.tsx";
+import { slots } from "../../../schemas/catalogue/slots.ts";
+import { traceMessages } from "./trace.messages.ts";
+import { DueDate, TraceSection } from "./trace.page.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
@@ -51,13 +53,33 @@ const Draft = ({ pageContext: { language }, season, is, hasMissedSeason }: Nomin
 };
 
 const Returned = (view: NominationView) => {
-  const { pageContext, nomination, is } = view;
+  const { pageContext, nomination, history, trace, is, now } = view;
   const { language } = pageContext;
   const messages = nominationMessages[language];
-  const stage = nomination.route[nomination.current];
+  const { returnReasons, route, current } = nomination;
+  const stage = route[current];
+  const returned = history.find(({ kind }) => kind === "returned");
+  const returnedOn = formatLongDate(toLocalDate(nomination.since), language);
   return (
     <>
-      <Notice kind="warning" title={messages.returnedTitle}>
+      {(!is.owner || is.desk) && <TraceSection {...view} />}
+      <section aria-labelledby="returned">
+        <h2 id="returned">
+          {messages.returnedTitle}
+          {returnReasons.length > 0 && `. ${traceMessages[language].toFix(returnReasons.length)}`}
+        </h2>
+        {returnReasons.map(({ slot, reason }) => (
+          <p class="as-typed">
+            {slot !== undefined && <strong>{slots[slot][language]}: </strong>}“{reason}”
+          </p>
+        ))}
+        <p class="facts">{returned?.by ? `${returned.by}, ${returnedOn}` : returnedOn}</p>
+        {is.owner && trace?.deadline && (
+          <p>
+            {traceMessages[language].due}{" "}
+            <DueDate deadline={trace.deadline} now={now} language={language} />
+          </p>
+        )}
         {is.owner && stage && (
           <p>{messages.returnedLead(getStageRule(stage.name).title[language])}</p>
         )}
@@ -66,8 +88,7 @@ const Returned = (view: NominationView) => {
             {messages.returnNotice}
           </a>
         </p>
-      </Notice>
-      <Holder {...view} />
+      </section>
     </>
   );
 };
@@ -76,11 +97,12 @@ const InStage = (view: NominationView) => {
   const { pageContext, nomination, season, holder, is } = view;
   const { language } = pageContext;
   const messages = nominationMessages[language];
-  const following = nomination.route[nomination.current + 1];
+  const hasNothingToDo = is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination);
   return (
     <>
       {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
-      <Holder {...view} />
+      {hasNothingToDo && <p class="holder">{messages.ownerRests}</p>}
+      <TraceSection {...view} />
       {lacksCluster(nomination) && (
         <Notice kind="info" title={messages.noCluster(season.year)}>
           <p>{messages.noClusterNext}</p>
@@ -91,31 +113,12 @@ const InStage = (view: NominationView) => {
           )}
         </Notice>
       )}
-      <p>
-        {following
-          ? messages.next(getStageRule(following.name).title[language])
-          : messages.nextIsLast}{" "}
-        {is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination) && messages.ownerRests}
-        {is.reviewer &&
-          !is.owner &&
-          nomination.holder?.role === "reviewer" &&
-          messages.reviewByMail}
-      </p>
+      {is.reviewer && !is.owner && nomination.holder?.role === "reviewer" && (
+        <p>{messages.reviewByMail}</p>
+      )}
     </>
   );
 };
-
-const Holder = ({ pageContext, nomination, holder }: NominationView) =>
-  holder ? (
-    <HolderLine
-      language={pageContext.language}
-      place={holder.organisationName}
-      person={holder.person}
-      since={nomination.since}
-      due={isFrozen(nomination) ? undefined : nomination.due}
-      workingDaysLeft={isFrozen(nomination) ? undefined : holder.daysLeft}
-    />
-  ) : null;
 
 const Closed = ({ pageContext: { language }, nomination, amended }: NominationView) => {
   const messages = nominationMessages[language];

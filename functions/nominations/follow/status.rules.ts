@@ -1,10 +1,13 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { AmendmentSummary } from "../../../schemas/decision.ts";
 import type { DossierFile, DossierVersion } from "../../../schemas/dossier.ts";
+import type { NominationEvent } from "../../../schemas/event.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import type { Trace } from "./trace.rules.ts";
 import type { MailRecord } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Pledge } from "../../../schemas/pledge.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
+import type { Organisation, Person, Season } from "../../../schemas/registry.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { OfficeConsultation } from "../ask/offices.rules.ts";
 import type { Checklist } from "../checklist.rules.ts";
@@ -51,7 +54,14 @@ export type NominationStatus = {
   readonly versions: readonly DossierVersion[];
   /** Later decisions that amended the award. */
   readonly amended: readonly AmendmentSummary[];
+  /** The people who must act next. */
+  readonly holders: readonly Person[];
+  readonly events: readonly NominationEvent[];
+  readonly mails: readonly MailRecord[];
+  /** Every event and email, as the API returns them. */
   readonly timeline: readonly NominationTimelineEntry[];
+  /** The timeline without emails and routine automatic steps. */
+  readonly history: readonly NominationTimelineEntry[];
 };
 
 /** The action just completed, passed as `?said=` and shown as a notice on the nomination's page. */
@@ -61,6 +71,7 @@ export type NominationNotice =
   | "saved"
   | "sealed"
   | "reminded"
+  | "unheld"
   | "changed"
   | "frozen"
   | "unfrozen"
@@ -72,6 +83,9 @@ export type NominationNotice =
 /** The view model of a nomination's page. */
 export type NominationView = NominationStatus & {
   readonly pageContext: PageContext;
+  readonly now: Instant;
+  /** Undefined for a draft or a closed nomination. */
+  readonly trace: Trace | undefined;
   /**
    * The viewer's roles towards the nomination. `owner` is also true for a person who writes it on
    * the cooperative's behalf.

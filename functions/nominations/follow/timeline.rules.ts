@@ -54,6 +54,24 @@ export const buildNominationTimeline = (
     .sort((a, b) => (a.told.at === b.told.at ? b.at - a.at : a.told.at < b.told.at ? 1 : -1))
     .map(({ told: entry }) => entry);
 
+/** Automatic steps whose result the page states elsewhere. */
+const routineKinds: ReadonlySet<NominationEvent["kind"]> = new Set([
+  "stage-opened",
+  "stage-escalated",
+  "mail-bounced",
+  "closed",
+]);
+
+/** Checks whether an event belongs in the history that people read. */
+export const isHistory = ({ kind }: NominationEvent): boolean => !routineKinds.has(kind);
+
+/** Formats a nomination's emails, newest first. */
+export const buildMailEntries = (
+  mails: readonly MailRecord[],
+  language: Language,
+): readonly NominationTimelineEntry[] =>
+  mails.map((mail) => mailEntry(mail, language)).toSorted((a, b) => b.at.localeCompare(a.at));
+
 const eventEntry = (
   event: NominationEvent,
   names: Names,

@@ -1,4 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
+import { alignSignatureDeadline } from "../../decisions/align-signature-deadline.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
@@ -14,6 +15,7 @@ import { saveObjectionAnswer } from "./save-answer.ts";
 
 const dependencies = [
   providers.clock,
+  providers.decisions,
   providers.mailer,
   providers.nominations,
   providers.publicUrl,
@@ -48,8 +50,10 @@ export const answerObjections =
     if (parsed.values) {
       const { finding, answer = objectionAnswerMessages.vi.vague, all = false } = parsed.values;
       const by = { person: viewer.person, seat };
-      if (await saveObjectionAnswer(deps)(nomination.id, by, shown, { finding, answer, all }))
+      if (await saveObjectionAnswer(deps)(nomination.id, by, shown, { finding, answer, all })) {
+        await alignSignatureDeadline(deps)(nomination.decisionId);
         return seeOther(pagePathname(pageContext));
+      }
     } else if (props.open.some(({ number }) => number === shown))
       return htmlReply(AnswerObjectionsPage({ ...props, form: parsed }), 422);
     // The text must not appear in the form, which is now for another objection.

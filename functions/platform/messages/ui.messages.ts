@@ -32,9 +32,6 @@ export const uiMessages = defineMessages({
     optional: "(không bắt buộc)",
     stages: { done: "Đã xong", current: "Đang ở đây", todo: "Chưa tới", stopped: "Dừng ở đây" },
     tasks: { done: "Đã đủ", missing: "Còn thiếu", fix: "Cần sửa", waiting: "Chưa tới lượt" },
-    heldBy: (place: string, person: string | undefined) =>
-      person === undefined ? `Đang ở ${place}` : `Đang ở ${place}, ${person}`,
-    since: (day: string) => `từ ${day}`,
     due: (day: string) => `hạn ${day}`,
     daysLeft: (days: number) =>
       days < 0
@@ -89,9 +86,6 @@ export const uiMessages = defineMessages({
     optional: "(optional)",
     stages: { done: "Done", current: "Current", todo: "Upcoming", stopped: "Stopped here" },
     tasks: { done: "Complete", missing: "Missing", fix: "To correct", waiting: "Not yet" },
-    heldBy: (place: string, person: string | undefined) =>
-      person === undefined ? `Now with ${place}` : `Now with ${place}, ${person}`,
-    since: (day: string) => `since ${day}`,
     due: (day: string) => `due ${day}`,
     daysLeft: (days: number) =>
       days < 0

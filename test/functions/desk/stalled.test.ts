@@ -1,3 +1,4 @@
+import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { writeWorkbook } from "../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
@@ -7,6 +8,8 @@ import { handleBulkAction } from "../../../functions/desk/bulk/handle-bulk-actio
 import { sendReminders } from "../../../functions/desk/remind.ts";
 import { recordBounce } from "../../../functions/desk/sweep/record-bounce.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
+import { needsHistoryReload } from "../../../functions/nominations/follow/stall.rules.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
@@ -92,11 +95,20 @@ describe("the sweep records why a nomination is stalled", () => {
     const { nominationId } = stall!;
     await deps.stalls.saveMany([{ nominationId, stall: { ...stall!, kind: "begun" } }]);
     const begun = "Đang làm dở, chưa hoàn thành từ 17/10/2022";
-    expect(await renderBoard("province=kon tum")).toContain(begun);
+    expect(await renderBoard("province=kon tum")).toMatch(
+      /Đang làm dở, chưa hoàn thành.*từ 17\/10\/2022/,
+    );
     expect(await asFile()).toContain(begun);
     await reviewDossier(deps)(aReviewRequest(deps.tokens("lan").at(-1)!, { answer: "approve" }));
     expect(await asFile()).not.toContain(begun);
   });
+});
+
+it("rereads a history in the first sweep after its two working days of grace", () => {
+  const nomination = { updatedAt: "2022-10-10T03:00:00.000Z" };
+  const reloadsAt = (now: string) => needsHistoryReload(nomination, now, addSeconds(now, -3_600));
+  const hours = ["16", "17", "18"].map((hour) => `2022-10-11T${hour}:30:00.000Z`);
+  expect(hours.map(reloadsAt)).toEqual([false, true, false]);
 });
 
 it("keeps a nomination on the overdue list when its workflow extends the deadline", async () => {
@@ -114,7 +126,11 @@ describe("a decision that has not been drafted", () => {
   it("is assigned to the desk until drafted, and then gives the chairman the full period", async () => {
     await deps.nominate(3, { route: [{ name: "decision", secondsToAnswer: 1 }] });
     await sweepAt("2022-10-26T03:00:00.000Z");
-    const row = (page: string) => page.split("</tr>").find((one) => one.includes(anId("n", 3)))!;
+    const row = (page: string) =>
+      parse(page)
+        .querySelectorAll(".stalls > li, tbody tr")
+        .map(String)
+        .find((one) => one.includes(anId("n", 3)))!;
     const stalled = row(await renderBoard());
     expect(stalled).toContain("Quá hạn trả lời");
     expect(stalled).toContain('href="/decisions?season=dot-xuat"');

@@ -1,5 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { pledgeMessages } from "../../../functions/campaigns/pledge.messages.ts";
 import { showNomination } from "../../../functions/nominations/follow/show-nomination.ts";
 import { scoreSelf } from "../../../functions/nominations/scores/score-self.ts";
 import { startNomination } from "../../../functions/nominations/start/start-nomination.ts";
@@ -39,7 +40,10 @@ it("a nomination shows its unit's pledged targets next to the reported results",
   await startNomination(deps)(post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
   await scoreSelf(deps)(post({ [`reached-${sampleCriteria[0]?.id}`]: "10 HTX, 2 liên hiệp" }));
   const reply = await showNomination(deps)(aSignedInRequest(signedInAs("lan"), { params: { id } }));
-  const cells = parse(String(reply.body)).querySelectorAll("[aria-labelledby=pledge] tbody td");
+  const cells = parse(String(reply.body))
+    .querySelectorAll(".fold")
+    .find((fold) => fold.textContent.startsWith(pledgeMessages.vi.title))!
+    .querySelectorAll("tbody td");
   expect(cells.map((cell) => cell.textContent)).toEqual(["8", "10 HTX, 2 liên hiệp", "125 %"]);
 });
 

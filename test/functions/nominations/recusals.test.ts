@@ -53,7 +53,7 @@ describe("a review with a conflict of interest", () => {
     await deps.nominate(1);
     expect(recipientsOf("daily")).toEqual([]);
     expect(recipientsOf("review-recused")).toEqual(["desk"]);
-    expect(await renderBoard()).toContain("Không được tự thẩm định");
+    expect(await renderBoard()).toContain("Người đang giữ không được tự thẩm định");
     const form = String((await reassignStage(deps)(aSignedInRequest(desk, reassignRoute))).body);
     expect(form).toContain("reviewer@lm-gia-lai");
     const fields = { form: nominationFormId(await deps.nomination(1)), to: "reviewer@lm-gia-lai" };
@@ -104,15 +104,16 @@ describe("a review with a conflict of interest", () => {
     expect(reply.status).toBe(410);
     expect(String(reply.body)).toContain("Ông/bà không thẩm định hồ sơ này");
     expect((await deps.stage(1)).answer).toBeUndefined();
-    // The reminder finds no eligible reviewer and notifies the desk.
-    await remindHolder(deps)(
+    // The reminder finds no eligible reviewer, and says so.
+    const reminder = await remindHolder(deps)(
       aSignedInRequest(desk, {
         method: "POST",
         params: { id: anId("n", 1) },
         form: new URLSearchParams({ form: nominationFormId(await deps.nomination(1)) }),
       }),
     );
-    expect(recipientsOf("review-recused")).toEqual(["desk"]);
+    expect(reminder.headers).toEqual({ location: "/desk?said=unheld" });
+    expect(await renderBoard()).toContain("Người đang giữ không được tự thẩm định");
   });
 
   it("is refused to the dossier's author, even after leaving the cooperative", async () => {

@@ -128,7 +128,7 @@ describe("an objection", () => {
       await showDesk(deps)(aSignedInRequest(signedInAs("desk"), { path: "/desk" })),
     );
     expect(board.links).toContainEqual({
-      text: "HTX Pô Kô",
+      text: "Trả lời ý kiến – HTX Pô Kô",
       href: `/desk/nominations/${anId("n", 1)}/objections`,
     });
     expect(await approve()).toBe(409);

@@ -35,7 +35,7 @@ const searchBoard = async (query: string) => {
     query: new URLSearchParams(query),
   });
   const page = parse(String((await withRequestCache(() => showDesk(deps)(request))).body));
-  const links = page.querySelectorAll("tbody th a");
+  const links = page.querySelectorAll(".stalls a[href^=/nominations/], tbody th a");
   const next = page.querySelectorAll("main a").find((link) => link.textContent === "Xem tiếp");
   return {
     names: links.map(({ textContent }) => textContent),

@@ -1,5 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { freezeNomination } from "../../../../functions/desk/freeze/freeze-nomination.ts";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
@@ -185,6 +186,8 @@ describe("while a nomination is frozen", () => {
     expect(row?.textContent).toContain("Tạm dừng xét");
     expect(row?.textContent).not.toContain("Quá hạn");
     expect(row?.querySelector("form[action$=/remind]")).toBeNull();
-    expect(row?.querySelector("a[href$=/freeze]")?.textContent).toContain("Cho xét tiếp");
+    const page = await showNomination(deps)(aSignedInRequest(desk, { params: { id } }));
+    const lift = parse(String(page.body)).querySelector("a[href$=/freeze]");
+    expect(lift?.textContent).toContain("Cho xét tiếp");
   });
 });

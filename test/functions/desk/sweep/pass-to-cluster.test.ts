@@ -46,7 +46,7 @@ it("holds a nomination without a cluster at the desk, and forwards it once the c
     ),
   ];
   const [board, page] = await pages();
-  expect(board).toContain("Chưa có cụm thi đua");
+  expect(board).toContain("Đơn vị chưa thuộc cụm thi đua nào");
   expect(page).toContain("/registry?year=2022#clusters");
   await sweepDeadlines(deps)();
   expect(dailyDigests()).toHaveLength(1);
@@ -60,5 +60,5 @@ it("holds a nomination without a cluster at the desk, and forwards it once the c
   const holder = { role: "cluster-voter", organisationId: "lm-lam-dong" };
   expect(await deps.nomination(1)).toMatchObject({ holder, clusterId: "tay-nguyen" });
   expect(await deps.stage(1)).toMatchObject({ holder });
-  for (const one of await pages()) expect(one).not.toContain("hưa có cụm thi đua");
+  for (const one of await pages()) expect(one).not.toContain("chưa thuộc cụm thi đua");
 });

@@ -229,7 +229,7 @@ describe("a bounced email", () => {
     expect(await deps.kinds(number)).toEqual(["stage-opened", "reminded", "mail-bounced"]);
     const page = parse(String((await showBoard()).body));
     const row = page
-      .querySelectorAll("tbody tr")
+      .querySelectorAll(".stalls > li")
       .find((one) => one.toString().includes(anId("n", number)))!;
     expect(row.textContent).toContain("Thư gửi Y Lan bị trả lại");
   });
@@ -249,7 +249,9 @@ describe("the desk’s list", () => {
     return parse(String(reply.body));
   };
   const nomineeNames = (page: ReturnType<typeof parse>) =>
-    page.querySelectorAll("tbody th a").map(({ textContent }) => textContent);
+    page
+      .querySelectorAll(".stalls a[href^=/nominations/], tbody th a")
+      .map(({ textContent }) => textContent);
 
   beforeAll(async () => {
     listFixture = await deskFixture();
@@ -271,17 +273,14 @@ describe("the desk’s list", () => {
       `HTX <img src=x onerror=alert(1)> & "mới"`,
       "HTX Thẩm định",
     ]);
-    const [first] = page.querySelectorAll("tbody tr");
-    for (const expected of [
-      "Liên minh HTX tỉnh Kon Tum",
-      "Y Lan",
-      "10/10/2022",
-      "17/10/2022",
-      "Quá hạn",
-    ]) {
+    const [first] = page.querySelectorAll(".stalls > li");
+    for (const expected of ["Liên minh HTX tỉnh Kon Tum", "Y Lan", "17/10/2022", "Quá hạn"]) {
       expect(first?.textContent).toContain(expected);
     }
-    expect(page.querySelector("caption")?.textContent).toBe("3 hồ sơ, 1 quá hạn");
+    expect(page.querySelectorAll("main h2").map(({ textContent }) => textContent)).toEqual([
+      "1 hồ sơ đang vướng",
+      "2 hồ sơ không vướng",
+    ]);
     expect(page.toString()).not.toContain("<img");
   });
 
@@ -299,7 +298,7 @@ describe("the desk’s list", () => {
   });
 
   it("offers remind and reassign actions labelled with the nominee, with a CSRF token in the form", async () => {
-    const row = (await list()).querySelector("tbody tr");
+    const row = (await list()).querySelector(".stalls > li");
     const form = row?.querySelector("form[action$=/remind]");
     expect(form?.querySelector("button")?.textContent).toContain("Nhắc lại – HTX Quá hạn");
     expect(form?.querySelector("[name=nonce]")?.getAttribute("value")).toBe("n0nce");

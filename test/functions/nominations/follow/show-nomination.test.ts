@@ -55,9 +55,20 @@ describe("the page of a nomination", () => {
     expect(page.tasks.find((task) => task.startsWith("Biên bản"))).toContain("Thiếu chữ ký");
     expect(page.tasks.find((task) => task.startsWith("Biên bản"))).toContain("Cần sửa");
     expect(page.html).not.toContain("<script>alert");
-    expect(page.statuses.join()).toContain("trả lại");
+    expect(page.headings.join()).toContain("trả lại để bổ sung. Cần sửa 1 chỗ");
     const continueLink = page.links.find(({ text }) => text === "Làm tiếp");
     expect(continueLink?.href).toBe(`/nominations/${id}/files#minutes`);
+  });
+
+  it("calls the deadline of a complete, unsubmitted dossier missed once it has passed", async () => {
+    const { ask, fill, setNow } = await officerRoutes({ achievements: "Tăng 20 %" });
+    await fill(id, ...requiredFlagSlots);
+    expect((await ask("show")).text).toContain("Hồ sơ đã đủ, có thể nộp");
+    setNow("2023-01-16T02:00:00.000Z");
+    const { text, links } = await ask("show");
+    expect(text).toContain("Đã lỡ hạn nộp");
+    expect(text).not.toContain("có thể nộp");
+    expect(links.map(({ href }) => href)).not.toContain(`/nominations/${id}/submit`);
   });
 
   it("shows the desk its actions and the reviewer how to answer, but neither the task list", async () => {
@@ -65,7 +76,7 @@ describe("the page of a nomination", () => {
     await fill(id, ...requiredFlagSlots);
     await ask("submit", { form: { seen: (await ask("submit")).hidden("seen") } });
     const desk = await ask("show", { by: signedInAs("desk") });
-    expect(desk.buttons).toEqual(["Nhắc người đang giữ hồ sơ"]);
+    expect(desk.buttons).toEqual(["Nhắc lại"]);
     expect(desk.links.map(({ href }) => href)).toContain(`/desk/nominations/${id}/reassign`);
     const reviewer = await ask("show", { by: signedInAs("lan") });
     expect([reviewer.buttons, reviewer.tasks]).toEqual([[], []]);

@@ -3,7 +3,6 @@ import { ConfirmStep } from "../../../../functions/platform/components/confirm-s
 import { DataTable } from "../../../../functions/platform/components/data-table.tsx";
 import { ErrorSummary } from "../../../../functions/platform/components/field.tsx";
 import { FileRow } from "../../../../functions/platform/components/file-list.tsx";
-import { HolderLine } from "../../../../functions/platform/components/holder-line.tsx";
 import { StageTrack } from "../../../../functions/platform/components/stage-track.tsx";
 import { StateTag } from "../../../../functions/platform/components/state-tag.tsx";
 import { SummaryList } from "../../../../functions/platform/components/summary-list.tsx";
@@ -17,25 +16,6 @@ const html = (markup: { toString: () => string }) => markup.toString();
 const text = (markup: { toString: () => string }) => html(markup).replace(/<[^>]*>/g, "");
 
 describe("UI components", () => {
-  it("show who holds a nomination, since when, and the due date", () => {
-    const line = (workingDaysLeft: number) =>
-      text(
-        <HolderLine
-          language="vi"
-          place="Liên minh HTX tỉnh Kon Tum"
-          person="bà Y Hoa"
-          since="2022-10-12T03:00:00.000Z"
-          due="2022-10-16T16:59:59.999Z"
-          workingDaysLeft={workingDaysLeft}
-        />,
-      );
-    expect(line(2)).toBe(
-      "Đang ở Liên minh HTX tỉnh Kon Tum, bà Y Hoa, từ thứ Tư, 12/10/2022, hạn Chủ Nhật, 16/10/2022 – còn 2 ngày làm việc",
-    );
-    expect(line(0)).toContain("– hạn là hôm nay");
-    expect(line(-3)).toContain("– quá hạn 3 ngày làm việc");
-  });
-
   it("show a nomination's status as text, not only as colour", () => {
     const track = (
       <StageTrack

@@ -1,17 +1,14 @@
-import type { EventKind, NominationEvent } from "../../schemas/event.ts";
-import type { Nomination } from "../../schemas/nomination.ts";
-import type { Id, Instant } from "../../schemas/primitives.ts";
-import { type Stall, type StageRecord, UndecidedReason } from "../../schemas/stage.ts";
-import type { UnreachedRecipient } from "../platform/mails/unreached.rules.ts";
-import { addSeconds } from "../../schemas/values/dates.ts";
-import { workingDaysBetween } from "../../schemas/values/working-days.ts";
-import { findUnansweredQuestions } from "../nominations/ask/offices.rules.ts";
-import { lacksCluster } from "../../schemas/rules/cluster.rules.ts";
-import { isFrozen } from "../nominations/freeze.rules.ts";
-import type { DeskRow } from "./desk.rules.ts";
-
-/** A desk row for a stalled nomination, with the reason. */
-export type StalledRow = DeskRow & { readonly stall: Stall };
+import type { EventKind, NominationEvent } from "../../../schemas/event.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nomination.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
+import { type Stall, type StageRecord, UndecidedReason } from "../../../schemas/stage.ts";
+import type { UnreachedRecipient } from "../../platform/mails/unreached.rules.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
+import { findUnansweredQuestions } from "../ask/offices.rules.ts";
+import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
+import { isFrozen } from "../freeze.rules.ts";
+import { isAwaitingPublication } from "./desk-actions.rules.ts";
 
 /** The facts about an open nomination and its holder that determine whether it has stalled. */
 export type StallFacts = {
@@ -57,6 +54,17 @@ export const stallFingerprint = (
   // Ignore `version` here: a repeatedly failing workflow may write before each failure.
   kind === "adrift" ? `${visit}, started ${runs}` : `${visit}, version ${version}`;
 
+/** Returns the sequence number of the stage in which a stall was recorded. */
+export const stalledVisit = ({ seen }: Stall): number => Number.parseInt(seen, 10);
+
+/** Returns whether the nomination is unchanged since the stall was recorded. */
+export const isStallCurrent = ({ kind, seen }: Stall, nomination: ListedNomination): boolean =>
+  nomination.state !== "closed" && stallFingerprint(kind, nomination) === seen;
+
+/** Returns whether a reminder or an activity is too recent for its nomination to count as stalled. */
+export const isWithinGrace = (at: Instant | undefined, now: Instant): boolean =>
+  at !== undefined && workingDaysBetween(at, now) < graceWorkingDays;
+
 /** Longest expected duration of a full scan. */
 const maxScanSeconds = 600;
 
@@ -67,8 +75,8 @@ const maxScanSeconds = 600;
 const fullRefreshHours = 11;
 
 /**
- * Returns whether the sweep must reload a nomination's history: it changed or fell due since the
- * last full scan, or the periodic refresh is due.
+ * Returns whether the sweep must reload a nomination's history: it changed, fell due or left its
+ * grace period since the last full scan, or the periodic refresh is due.
  */
 export const needsHistoryReload = (
   { updatedAt, due = "" }: Pick<Nomination, "due" | "updatedAt">,
@@ -78,7 +86,11 @@ export const needsHistoryReload = (
   const cutoff = lastScanAt === undefined ? "" : addSeconds(lastScanAt, -maxScanSeconds);
   const isNew = (at: Instant) => cutoff < at && at <= now;
   const hour = Math.floor(Date.parse(now) / 3_600_000);
-  return isNew(updatedAt) || isNew(due) || hour % fullRefreshHours === 0;
+  const hasGraceEnded =
+    lastScanAt !== undefined &&
+    isWithinGrace(updatedAt, lastScanAt) &&
+    !isWithinGrace(updatedAt, now);
+  return isNew(updatedAt) || isNew(due) || hasGraceEnded || hour % fullRefreshHours === 0;
 };
 
 /**
@@ -87,19 +99,7 @@ export const needsHistoryReload = (
  */
 export const detectStall = (facts: StallFacts, now: Instant): Stall | undefined => {
   const { nomination, stage, adrift, nobody, unreached, short } = facts;
-  const buildStall = (
-    kind: Stall["kind"],
-    since: Instant,
-    names: readonly string[] = [],
-    extra: Partial<Stall> = {},
-  ): Stall => ({
-    nominationId: nomination.id,
-    kind,
-    since,
-    names: [...names],
-    ...extra,
-    seen: stallFingerprint(kind, nomination),
-  });
+  const buildStall = stallBuilder(nomination);
   const { since } = nomination;
   if (adrift) return buildStall("adrift", stage?.answeredAt ?? since);
   if (isFrozen(nomination) || !stage || stage.answer) return undefined;
@@ -117,9 +117,9 @@ export const detectStall = (facts: StallFacts, now: Instant): Stall | undefined 
       details,
     );
   }
-  if (facts.isVotedOn) return undefined;
+  if (facts.isVotedOn || isAwaitingPublication(nomination, now)) return undefined;
   return facts.events
-    ? detectInactivity(nomination, facts.events, stage, now, buildStall)
+    ? detectInactivity(nomination, facts.events, stage, now)
     : reusePreviousStall(facts);
 };
 
@@ -138,20 +138,31 @@ type BuildStall = (
   extra?: Partial<Stall>,
 ) => Stall;
 
+/** Returns a function that builds a stall of the given nomination. */
+export const stallBuilder =
+  (nomination: ListedNomination): BuildStall =>
+  (kind, since, names = [], extra = {}) => ({
+    nominationId: nomination.id,
+    kind,
+    since,
+    names: [...names],
+    ...extra,
+    seen: stallFingerprint(kind, nomination),
+  });
+
 /** Detects stalls in which the holder could act but has not. */
-const detectInactivity = (
-  { due }: Nomination,
+export const detectInactivity = (
+  nomination: ListedNomination,
   events: readonly NominationEvent[],
-  stage: StageRecord,
+  stage: Pick<StageRecord, "kind" | "openedAt">,
   now: Instant,
-  buildStall: BuildStall,
 ): Stall | undefined => {
+  const { due } = nomination;
+  const buildStall = stallBuilder(nomination);
   const stageEvents = events.filter(({ at }) => at >= stage.openedAt);
   const lastEventAt = (...kinds: readonly EventKind[]) =>
     stageEvents.findLast(({ kind }) => kinds.includes(kind))?.at;
-  const isRecent = (at: Instant | undefined) =>
-    at !== undefined && workingDaysBetween(at, now) < graceWorkingDays;
-  if (isRecent(lastEventAt("reminded"))) return undefined;
+  if (isWithinGrace(lastEventAt("reminded"), now)) return undefined;
 
   const vote = stageEvents.findLast(({ kind }) => kind === "undecided");
   if (vote) {
@@ -167,7 +178,7 @@ const detectInactivity = (
   const lastActivityAt = lastEventAt(
     ...(stage.kind === "revision" ? unitActivityKinds : reviewerActivityKinds),
   );
-  return lastActivityAt === undefined || isRecent(lastActivityAt)
+  return lastActivityAt === undefined || isWithinGrace(lastActivityAt, now)
     ? undefined
     : buildStall("begun", lastActivityAt);
 };

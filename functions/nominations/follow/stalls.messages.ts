@@ -1,4 +1,5 @@
-import type { StallKind, UndecidedReason } from "../../../schemas/stage.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import type { Stall, StallKind, UndecidedReason } from "../../../schemas/stage.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Formats a stall reason, given the names of the people concerned. */
@@ -7,12 +8,10 @@ type StallReasonMessage = (names: string) => string;
 /** Messages for stalled nominations. */
 export const stallMessages = defineMessages({
   vi: {
-    title: "Hồ sơ đang vướng",
-    lead: "Vướng mắc lớn nhất xếp trước, kèm cách xử lý. Hệ thống rà soát mỗi giờ.",
-    caption: "Vì sao vướng, ở ai, từ khi nào",
-    none: "Không có hồ sơ nào đang vướng.",
+    count: (count: number, hasMore: boolean) =>
+      `${hasMore ? "Ít nhất " : ""}${count} hồ sơ đang vướng`,
+    none: "Không có hồ sơ nào đang vướng",
     more: "Xem tiếp các hồ sơ vướng",
-    columns: { why: "Vì sao", holder: "Đang ở", act: "Cách xử lý" },
     since: (day: string) => `từ ${day}`,
     kinds: {
       adrift: () => "Hệ thống không tự chuyển bước được cho hồ sơ",
@@ -43,18 +42,25 @@ export const stallMessages = defineMessages({
       session: "Mở phiên để gia hạn",
       vote: "Mở phiên mới",
       decision: "Mở quyết định",
+      openVote: "Mở phiên bỏ phiếu",
+      campaign: "Chưa mở được phiên: phong trào thi đua của đợt này không còn hiệu lực",
+      voters: "Chưa mở được phiên: chưa đủ thành viên để bỏ phiếu kín",
+      registry: "Mở danh bạ",
+      draft: "Lập quyết định",
+      remind: "Nhắc lại",
+      reassign: "Chuyển nơi khác thẩm định",
+      objection: "Trả lời ý kiến",
+      several: "Xử lý cả nhóm",
     },
-    choose: (name: string) => `Chọn ${name}`,
-    all: "Chọn tất cả",
-    several: "Xử lý các hồ sơ đã chọn",
+    others: (count: number) => `và ${count} hồ sơ khác`,
+    about: (name: string, others: number) =>
+      others === 0 ? name : `${name} và ${others} hồ sơ khác`,
+    all: "Xử lý nhiều hồ sơ vướng cùng lúc",
   },
   en: {
-    title: "Stalled nominations",
-    lead: "Most severe first, each with a suggested action. The system checks again every hour.",
-    caption: "Why, with whom, and since when",
-    none: "No nomination has stalled.",
+    count: (count, hasMore) => `${hasMore ? "At least " : ""}${count} stalled`,
+    none: "No nomination has stalled",
     more: "See more stalled nominations",
-    columns: { why: "Why", holder: "Now with", act: "What helps" },
     since: (day) => `since ${day}`,
     kinds: {
       adrift: () => "The system cannot advance it automatically",
@@ -85,9 +91,24 @@ export const stallMessages = defineMessages({
       session: "Open the session to extend it",
       vote: "Open another session",
       decision: "Open the decision",
+      openVote: "Open the vote",
+      campaign: "The vote cannot be opened: the season’s campaign is not in force",
+      voters: "The vote cannot be opened: there are too few members for a secret ballot",
+      registry: "Open the registry",
+      draft: "Draw up the decision",
+      remind: "Remind",
+      reassign: "Reassign",
+      objection: "Answer the objection",
+      several: "Act on the group",
     },
-    choose: (name) => `Choose ${name}`,
-    all: "Choose all",
-    several: "Act on selected",
+    others: (count) => `and ${count} more`,
+    about: (name, others) => (others === 0 ? name : `${name} and ${others} more`),
+    all: "Act on several stalled nominations at once",
   },
 });
+
+/** Returns the localised reason why a nomination has stalled. */
+export const formatStallReason = ({ kind, names, why }: Stall, language: Language): string => {
+  const messages = stallMessages[language];
+  return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
+};

@@ -1,0 +1,82 @@
+import { stages } from "../../../schemas/catalogue/stages.ts";
+import type { Season } from "../../../schemas/registry.ts";
+import { Button } from "../../platform/components/button.tsx";
+import { CheckboxField, SelectField, TextField } from "../../platform/components/field.tsx";
+import { uiMessages } from "../../platform/messages/ui.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { type DeskFilter, isFiltered } from "./desk-filter.rules.ts";
+import { deskMessages } from "./desk.messages.ts";
+
+type Props = {
+  readonly pageContext: PageContext;
+  readonly filter: DeskFilter;
+  readonly seasons: readonly Season[];
+};
+
+/** Renders the board's search by name, with the other filters folded unless one is set. */
+export const FilterForm = ({ pageContext: { language }, filter, seasons }: Props) => {
+  const messages = deskMessages[language].filter;
+  const all = { value: "", label: messages.all };
+  return (
+    <form class="board-find" method="get" action="/desk" role="search" aria-label={messages.label}>
+      <TextField
+        language={language}
+        name="name"
+        label={messages.name}
+        type="search"
+        value={filter.name}
+        maxlength={80}
+      />
+      <Button kind="secondary">{messages.find}</Button>
+      {isFiltered(filter) && <a href="/desk">{uiMessages[language].clearFilter}</a>}
+      <details open={isFiltered({ ...filter, name: "" })}>
+        <summary>{messages.others}</summary>
+        <div class="filter">
+          <SelectField
+            language={language}
+            name="season"
+            label={messages.season}
+            value={filter.season}
+            options={[all, ...seasons.map(({ id, name }) => ({ value: id, label: name }))]}
+          />
+          <SelectField
+            language={language}
+            name="stage"
+            label={messages.stage}
+            value={filter.stage}
+            options={[
+              all,
+              ...Object.entries(stages).map(([value, { title }]) => ({
+                value,
+                label: title[language],
+              })),
+              { value: "returned", label: messages.returned },
+            ]}
+          />
+          <TextField
+            language={language}
+            name="province"
+            label={messages.province}
+            type="search"
+            value={filter.province}
+            maxlength={80}
+          />
+          <CheckboxField
+            language={language}
+            name="overdue"
+            label={messages.overdue}
+            checked={filter.overdueOnly}
+          />
+          <CheckboxField
+            language={language}
+            name="frozen"
+            label={messages.frozen}
+            checked={filter.frozenOnly}
+          />
+          <Button kind="secondary">{uiMessages[language].filter}</Button>
+          {isFiltered(filter) && <p class="hint">{uiMessages[language].keepFilter}</p>}
+        </div>
+      </details>
+    </form>
+  );
+};

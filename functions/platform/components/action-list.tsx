@@ -1,0 +1,52 @@
+import type { PageContext } from "../pure/page-context.ts";
+import { Button, ButtonLink } from "./button.tsx";
+import { CsrfField } from "./field.tsx";
+
+/** A link, a form that posts `fields` to `href`, or without `href` a note on who can act. */
+export type Action = {
+  readonly text: string;
+  readonly href?: string;
+  readonly fields?: Readonly<Record<string, string>>;
+};
+
+type Props = {
+  readonly pageContext: PageContext;
+  readonly actions: readonly Action[];
+  /** Names the subject for screen readers, where a page has many such buttons. */
+  readonly about?: string;
+  readonly isPrimary: boolean;
+};
+
+/** Renders actions in order of usefulness. The first is a button; later links stay plain. */
+export const ActionList = ({ pageContext, actions, about, isPrimary }: Props) => {
+  const first = actions.find(({ href }) => href !== undefined);
+  const renderAction = (action: Action) => {
+    const { text, href, fields } = action;
+    if (href === undefined) return <span class="facts">{text}</span>;
+    const kind = isPrimary && action === first ? "primary" : "secondary";
+    const label = (
+      <>
+        {text}
+        {about !== undefined && <span class="hidden"> – {about}</span>}
+      </>
+    );
+    if (fields)
+      return (
+        <form method="post" action={href}>
+          <CsrfField pageContext={pageContext} />
+          {Object.entries(fields).map(([field, value]) => (
+            <input type="hidden" name={field} value={value} />
+          ))}
+          <Button kind={kind}>{label}</Button>
+        </form>
+      );
+    return action === first ? (
+      <ButtonLink href={href} kind={kind}>
+        {label}
+      </ButtonLink>
+    ) : (
+      <a href={href}>{label}</a>
+    );
+  };
+  return <>{actions.map(renderAction)}</>;
+};
