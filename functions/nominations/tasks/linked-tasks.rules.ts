@@ -75,8 +75,8 @@ export const toLinkedTasks = (link: Link, subject: LinkSubject, now: Instant): T
       : [];
   }
   if (proposal && !proposal.answer) {
-    const name = `${proposal.by.name} – ${proposal.reason}`;
-    return [{ kind: "seat", subjectId, name, due: proposal.expires }];
+    const { by, reason: detail, expires: due } = proposal;
+    return [{ kind: "seat", subjectId, name: by.name, detail, due }];
   }
   return nomination && nomination.state !== "closed"
     ? toDossierTasks(link, nomination, subject, now)

@@ -29,7 +29,8 @@ export const toPledgeTasks = (
       {
         kind: "pledge",
         subjectId: year.id,
-        name: `${year.name} (${year.year})`,
+        name: String(year.year),
+        detail: year.name,
         href: `/campaigns/${year.id}/units/${unitId}`,
         listHref: "/nominations",
         due: state === "open" ? endOfDay(year.until) : undefined,

@@ -16,6 +16,10 @@ const maxNameChars = 120;
 const shorten = (name: string): string =>
   name.length > maxNameChars ? `${name.slice(0, maxNameChars).toWellFormed()}…` : name;
 
+/** Leaves out the national alliance's name, with which most awards' names end. */
+const shortAwardName = (award: ListedNomination["award"], language: Language): string =>
+  getAward(award).name[language].replace(/(?: của)? Liên minh Hợp tác xã Việt Nam$/u, "");
+
 const subjectName = ({ name, role }: TaskItem, language: Language): string =>
   role === undefined ? name : `${name} (${taskMessages[language].roles[role]})`;
 
@@ -29,9 +33,10 @@ export const taskTitle = (task: Task, language: Language): string => {
 };
 
 /** Says what a row's heading leaves out: the award of one subject, or the first names. */
-export const taskSubjects = ({ items, hasMore, award }: Task, language: Language): string => {
+export const taskSubjects = (task: Task, language: Language): string => {
+  const { items, hasMore, award, detail = "" } = task;
   if (items.length === 1 && !hasMore)
-    return award === undefined ? "" : `${getAward(award).name[language]}.`;
+    return award === undefined ? shorten(detail) : `${shortAwardName(award, language)}.`;
   const names = [...new Set(items.map((item) => subjectName(item, language)))].filter(
     (name) => name !== "",
   );
@@ -64,7 +69,7 @@ export const describeSentDossiers = (
     )
     .slice(0, maxSentRows)
     .map((nomination) => ({
-      title: `${getAward(nomination.award).name[language]}: ${nomination.nominee.name}`,
+      title: `${shortAwardName(nomination.award, language)}: ${nomination.nominee.name}`,
       href: `/nominations/${nomination.id}`,
       status: describeProgress(nomination, now, language),
     }));
@@ -94,7 +99,7 @@ export const describeSigned = (decisions: readonly Decision[], language: Languag
       const isIssued = state === "published" && date !== undefined;
       const messages = taskMessages[language];
       return {
-        title: `${getAward(award).name[language]}: ${shorten(names)}`,
+        title: `${shortAwardName(award, language)}: ${shorten(names)}`,
         href: isIssued ? `/verify/${String(number)}/${date.slice(0, 4)}` : "/sign",
         status: isIssued ? messages.signed(formatLongDate(date, language)) : messages.issuing,
       };

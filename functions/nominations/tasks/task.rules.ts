@@ -36,6 +36,8 @@ export type TaskItem = {
   readonly subjectId: string;
   readonly name: string;
   readonly award?: Nomination["award"] | undefined;
+  /** Shown below the heading of a row with only this item. */
+  readonly detail?: string | undefined;
   /** The vacant role. */
   readonly role?: RequiredRole | undefined;
   /** The route that emails a signed-in person the link, if it is not `/resend`. */

@@ -53,6 +53,9 @@ export const TaskRow = (props: Props) => {
   );
 };
 
+/** A deadline further away needs no countdown. */
+const countdownDays = 10;
+
 const Deadline = (props: Pick<Props, "now" | "task"> & { readonly language: Language }) => {
   const { task, now, language } = props;
   const { kind, due, stalledSince } = task;
@@ -65,6 +68,8 @@ const Deadline = (props: Pick<Props, "now" | "task"> & { readonly language: Lang
     stalledSince === undefined
       ? isOverdue && kind !== "missedDraft" && late.charAt(0).toUpperCase() + late.slice(1)
       : messages.stalledSince(formatShortDate(toLocalDate(stalledSince)));
+  const isToday = due !== undefined && toLocalDate(due) === toLocalDate(now);
+  const isNear = !isOverdue && (isToday || (days > 0 && days <= countdownDays));
   return (
     <>
       {alert !== false && (
@@ -80,9 +85,7 @@ const Deadline = (props: Pick<Props, "now" | "task"> & { readonly language: Lang
             : formatLongDate(toLocalDate(due), language)}
         </p>
       )}
-      {(days > 0 || (due !== undefined && toLocalDate(due) === toLocalDate(now))) && !isOverdue && (
-        <p class="facts">{daysLeft}</p>
-      )}
+      {isNear && <p class="facts">{daysLeft}</p>}
     </>
   );
 };

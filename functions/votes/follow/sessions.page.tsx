@@ -123,14 +123,14 @@ export const SessionsPage = ({
           <a href={`/registry/clusters/${year}/${id}/scale`}>{messages.scale(year, name)}</a>
         </p>
       ))}
-      <section aria-labelledby="power">
-        <h2 id="power">{messages.power.title}</h2>
+      <details>
+        <summary>{messages.power.title}</summary>
         <ul>
           {(["vote", "run", "written", "cancel", "seats"] as const).map((topic) => (
             <li>{messages.power[topic]}</li>
           ))}
         </ul>
-      </section>
+      </details>
     </Layout>
   );
 };

@@ -177,7 +177,7 @@ describe("a lost email", () => {
     const next = { from: "chu-tich", signsAs: "own", name: "Trần Kế", email: "ke@vca.example" };
     await deps.seats.propose(signedInAs("admin"), "chairman", next);
     const [approver = ""] = deps.seats.approversAsked();
-    expect((await deps.rows(approver))[0]).toContain("Cho ý kiến về thay đổi trong danh bạ");
+    expect((await deps.rows(approver))[0]).toContain("Xét đề nghị thay đổi danh bạ: Trần Quản");
     expect(await resend(approver, "seat")).toBe("/?said=sent");
     expect(deps.mailedTokens("seat", approver)).toHaveLength(2);
     await deps.seats.answer(approver, "refused");
