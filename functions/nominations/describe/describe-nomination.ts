@@ -192,7 +192,12 @@ const showForm = async (
 ) => {
   const { outline, year, part, language } = spec;
   const stored = getStoredInput(nomination, year);
-  const shown = input ?? { ...stored, answers: await loadPrefilledAnswers(deps, nomination, year) };
+  const [shown, files, registryAwards] = await Promise.all([
+    input ??
+      loadPrefilledAnswers(deps, nomination, year).then((answers) => ({ ...stored, answers })),
+    deps.nominations.listFiles(nomination.id),
+    part === "awards" ? loadRegistryAwardLines(deps, nomination) : [],
+  ]);
   const { answers, formInput, merit } = shown;
   const figureProblems = findUnreadableFigures(outline, answers.figures).filter(
     ({ field }) => part === "figures" || form.has(field),
@@ -224,7 +229,7 @@ const showForm = async (
       },
       isPrefilled: input === undefined && hasPrefilledAnswers(part, stored.answers, answers),
       seen: deps.digester(serializeStoredPart(part, nomination, year)),
-      confirmedBy: findConfirmingHead(await deps.nominations.listFiles(nomination.id)),
+      confirmedBy: findConfirmingHead(files),
       editable: editableFields(nomination),
       doubts: findDoubts(
         { ...formInput, report: answers },
@@ -232,7 +237,7 @@ const showForm = async (
         outline,
         await deps.registry.listLegalChanges(),
       ),
-      registryAwards: part === "awards" ? await loadRegistryAwardLines(deps, nomination) : [],
+      registryAwards,
     }),
     method === "POST" ? 422 : 200,
   );
