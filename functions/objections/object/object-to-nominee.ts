@@ -76,16 +76,21 @@ export const objectToNominee =
           failure === "code" ? 422 : 429,
         );
       }
+      const { text: what, name } = objection;
+      const unsaved = definition.blank({ what, name, email: verification.email });
       if (!(await isWithinRateLimits(deps, verification.email, nomination.id))) {
-        const { text: what, name } = objection;
-        const restored = withErrors(definition.blank({ what, name, email: verification.email }), {
+        const restored = withErrors(unsaved, {
           email: objectionFormMessages[language].errors.busy,
         });
         return htmlReply(ObjectionFormPage({ ...pageProps, form: restored }), 429);
       }
-      return seeOther(
-        `${formPath}?said=${await raiseObjection(deps)(objection, verification.email)}`,
-      );
+      const result = await raiseObjection(deps)(objection, verification.email);
+      return result === "sent"
+        ? seeOther(`${formPath}?said=sent`)
+        : htmlReply(
+            ObjectionOutcomePage({ pageContext, outcome: result, unsaved }),
+            result === "over" ? 410 : 409,
+          );
     }
     const parsed = definition.parse(form);
     if (!parsed.values) return htmlReply(ObjectionFormPage({ ...pageProps, form: parsed }), 422);

@@ -120,9 +120,10 @@ describe("an objection", () => {
     await browser({ code: lastCode() });
     expect(isFrozen(await deps.nomination(1))).toBe(true);
     expect(await submitObjection()).toBe("sent");
-    expect(
-      await submitObjection({ what: "Còn một việc khác nữa.", email: "lo+2@dan.example" }),
-    ).toBe("stood");
+    await browser({ ...objector, what: "Còn một việc khác nữa.", email: "lo+2@dan.example" });
+    const second = await browser({ code: lastCode() });
+    expect(second.status).toBe(409);
+    expect(second.text).toContain("Còn một việc khác nữa.");
 
     const board = parsePage(
       await showDesk(deps)(aSignedInRequest(signedInAs("desk"), { path: "/desk" })),
