@@ -86,7 +86,7 @@ export const toSessionTask = (
     route[current]?.name === "council-vote"
       ? ["councilSession", `${path}council`]
       : clusterId === undefined
-        ? ["cluster", `/registry?year=${season.year}#clusters`]
+        ? ["cluster", `/registry/clusters?year=${season.year}`]
         : isForLeader
           ? ["sessionForLeader", `${path}cluster&cluster=${clusterId}`]
           : ["clusterSession", `${path}cluster`];

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
+import { createStallRecorder } from "../../../../functions/desk/sweep/record-stalls.ts";
 import { sendDigestNow } from "../../../../functions/nominations/daily-digest.ts";
 import { resendOwnLinks } from "../../../../functions/nominations/waiting/resend-links.ts";
 import { nameStandIn } from "../../../../functions/registry/stand-in/name-stand-in.ts";
@@ -117,6 +118,17 @@ describe("the home page", () => {
     ]);
     deps.setNow("2022-10-17T03:00:00.000Z");
     expect(await deps.rows("desk")).toContain("Mở phiên bỏ phiếu của Hội đồng: HTX Số 4");
+  });
+
+  it("tells the desk of an overdue dossier, with the deadline that its holder sees", async () => {
+    const nomination = await deps.waitAt(1, "province-review");
+    deps.setNow("2022-10-24T03:00:00.000Z");
+    const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
+    const recordStalls = await createStallRecorder(deps)([]);
+    await recordStalls([{ nomination, stage, adrift: false }]);
+    expect(await deps.rows("desk")).toEqual(["Đôn đốc nơi đang giữ: HTX Số 1"]);
+    for (const personId of ["desk", "lan", "hoa"])
+      expect((await deps.home(personId)).text).toContain("Đã hết hạn thứ Năm, 20/10/2022");
   });
 
   it("shows the chairman the decisions to sign", async () => {
