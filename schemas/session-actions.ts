@@ -26,8 +26,13 @@ export const RoundExtension = z.object({
 });
 export type RoundExtension = z.infer<typeof RoundExtension>;
 
-/** Records that a round's outstanding voters were reminded, without naming them. */
-export const RoundReminder = z.object({ ...actorAndTime, round: PositiveInt });
+/** Records that a round's voters were reminded by hand. */
+export const RoundReminder = z.object({
+  ...actorAndTime,
+  round: PositiveInt,
+  /** Only undelivered invitations were sent again, which does not count as a reminder. */
+  invitationsOnly: z.literal(true).optional(),
+});
 export type RoundReminder = z.infer<typeof RoundReminder>;
 
 /**

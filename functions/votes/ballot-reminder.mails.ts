@@ -1,14 +1,16 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Session } from "../../schemas/session.ts";
 import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { listNoticeRecipients } from "./notice-recipients.rules.ts";
 import {
-  votingNoteBlocks,
+  destinationBlocks,
   deadlineRow,
   paragraph,
   paragraphForRelation,
   sessionFactsBlock,
   buildSessionMail,
-  voteButton,
+  toMailId,
+  type NoticeDestination,
   type BallotRelation,
   type SessionMailRecipient,
 } from "./session.mails.ts";
@@ -26,28 +28,50 @@ const messages = {
     "Thư này gửi tới mọi thành viên, để không ai biết được ai đã bỏ phiếu. Nếu đã bỏ phiếu, xin bỏ qua thư này: phiếu của ông/bà vẫn còn nguyên.",
 };
 
+/** Returns the id of a person's reminder. `occasion` distinguishes the reminders of a session. */
+export const ballotReminderMailId = (
+  { id }: Pick<Session, "id">,
+  occasion: number | string,
+  personId: string,
+): string => toMailId(`ballot-reminder-${id}-${occasion}-${personId}`);
+
 /**
- * Builds the reminder email, with a new ballot link, for a member or their deputy. It is the same
- * whether or not they have voted. `occasion` distinguishes the reminders of a session.
+ * Builds the reminder email for a member or their deputy. It is the same
+ * whether or not they have voted.
  */
 export const buildBallotReminderMail = (
   session: Session,
   voter: SessionMailRecipient,
   occasion: number | string,
-  link: string,
+  destination: NoticeDestination,
   relation: BallotRelation,
 ): Mail =>
   buildSessionMail(
     session,
     "ballot-reminder",
-    `ballot-reminder-${session.id}-${occasion}-${voter.personId}`,
+    ballotReminderMailId(session, occasion, voter.personId),
     voter,
     messages.subject(formatShortDate(toLocalDate(session.closesAt)), session.title),
     [
       paragraphForRelation(messages.intro, relation),
       sessionFactsBlock(session, [deadlineRow(session)]),
-      voteButton(link),
+      ...destinationBlocks(session, destination),
       paragraph(messages.everyone),
-      ...votingNoteBlocks(session),
     ],
+  );
+
+/** Builds the reminders, without a link, for the holders of seats that were handed over. */
+export const buildSuccessorReminderMails = (
+  session: Session,
+  occasion: number | string,
+  publicUrl: string,
+): Mail[] =>
+  listNoticeRecipients(session).successors.map((to) =>
+    buildBallotReminderMail(
+      session,
+      to,
+      occasion,
+      { session: `${publicUrl}/sessions/${session.id}` },
+      { as: "own" },
+    ),
   );

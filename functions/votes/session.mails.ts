@@ -15,6 +15,9 @@ const messages = {
   deadline: "Hạn bỏ phiếu",
   recused: (names: string) => `Ông/bà không bỏ phiếu cho: ${names}, vì cùng đơn vị hoặc cùng tỉnh.`,
   vote: "Mở phiếu bầu",
+  handedOver:
+    "Ông/bà nhận vai trò này khi phiên đã mở. Nếu thư trước về phiên này có đường dẫn bỏ phiếu, xin dùng đường dẫn đó.",
+  see: "Xem phiên",
   secret:
     "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong: không ai biết ông/bà đã chọn gì, và không ai xem được kết quả trước khi đóng phiên.",
   absenceNote: (effect: string) =>
@@ -114,6 +117,18 @@ export const votingNoteBlocks = (session: Session): MailBlock[] => [
   paragraph(messages.secret),
   paragraph(messages.absenceNote(describeAbsenceEffect(session))),
 ];
+
+/** Where a notice leads: to the ballot or, for a seat that was handed over, to the session's page. */
+export type NoticeDestination = { readonly ballot: string } | { readonly session: string };
+
+/** Builds the button of a reminder or an extension notice, with its notes. */
+export const destinationBlocks = (session: Session, destination: NoticeDestination): MailBlock[] =>
+  "ballot" in destination
+    ? [voteButton(destination.ballot), ...votingNoteBlocks(session)]
+    : [
+        paragraph(messages.handedOver),
+        { kind: "button", label: messages.see, url: destination.session },
+      ];
 
 /** Awards on one list can have different rules. The awards are then named with each effect. */
 const describeAbsenceEffect = (session: Session): string => {

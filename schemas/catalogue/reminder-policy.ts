@@ -1,4 +1,6 @@
-/** The most automatic reminders that one person gets about one thing. */
+import type { RoleName } from "../registry.ts";
+
+/** The most reminders that one person gets about one thing, automatic or sent by hand. */
 export const maxReminders = 3;
 
 /** Who can act when a party stays silent. */
@@ -83,14 +85,16 @@ export const voterPolicy = {
 
 /**
  * The policy for the chair of a tied vote. A cluster's tie passes to its deputy leader and then to
- * the council's chair. After the council's chair, the nominees wait for a new session.
+ * the council's chair. After a silent chair, `lastResort` is asked too. If nobody answers, the
+ * nominees wait for a new session.
  */
 export const chairPolicy = {
   firstReminderHoursBefore: 24,
   hoursBetween: 72,
   reminders: 2,
   passesTo: "next-chair",
-} as const satisfies Readonly<Record<string, number | Fallback>>;
+  lastResort: "chairman",
+} as const satisfies Readonly<Record<string, number | Fallback | RoleName>>;
 
 /** The time allowed for confirming an earlier award. */
 export const earlierAwardWorkingDays = 5;

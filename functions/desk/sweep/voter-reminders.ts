@@ -2,13 +2,17 @@ import { maxReminders, voterPolicy } from "../../../schemas/catalogue/reminder-p
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { countDueReminders } from "../../../schemas/rules/deadline.rules.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import type { Session, SessionSummary } from "../../../schemas/session.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../../votes/ballot-link.ts";
-import { buildBallotReminderMail } from "../../votes/ballot-reminder.mails.ts";
+import {
+  buildBallotReminderMail,
+  buildSuccessorReminderMails,
+} from "../../votes/ballot-reminder.mails.ts";
+import { automaticReminderOccasion, countRoundReminders } from "../../votes/count-reminders.ts";
+import { listNoticeRecipients } from "../../votes/notice-recipients.rules.ts";
 import { sendNewMails } from "./send-new-mails.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
@@ -47,31 +51,29 @@ const remindVoters = async (deps: VoterDeps, sessionId: string): Promise<number>
   const startedAt = results.at(-1)?.countedAt ?? opensAt;
   const reminders = reminderTimes(closesAt).filter((at) => at > startedAt);
   const number = countDueReminders({ reminders }, deps.clock.now());
-  const manual = (session.reminders ?? []).filter((reminder) => reminder.round === round);
-  if (number === 0 || number + manual.length > maxReminders) return 0;
-  const mails = await buildReminders(deps, session, `r${round}-${number}`);
-  return sendNewMails(
-    deps,
-    mails.map((mail) => ({ ...mail, keepsLinks: true })),
-  );
+  const occasion = automaticReminderOccasion(round, number);
+  if (number === 0 || (await countRoundReminders(deps, session, occasion)) >= maxReminders)
+    return 0;
+  const mails = await buildReminders(deps, session, occasion);
+  return sendNewMails(deps, [
+    ...mails.map((mail): Mail => ({ ...mail, keepsLinks: true })),
+    ...buildSuccessorReminderMails(session, occasion, deps.publicUrl),
+  ]);
 };
 
-/** A seat that was handed over is left out: whether its successor may vote depends on the box. */
 const buildReminders = async (
   { links, mailRecords, publicUrl, registry }: VoterDeps,
   session: Session,
   occasion: string,
 ): Promise<Mail[]> => {
-  const { id, round, passed = [] } = session;
-  const members = roundVoters(session, round).filter(({ personId }) =>
-    passed.every(({ memberId }) => memberId !== personId),
-  );
+  const { id, round } = session;
+  const { members } = listNoticeRecipients(session);
   const [people, ballotLinks, records] = await Promise.all([
     registry.findPeople(members.map(({ personId }) => personId)),
     links.listUnrevoked(id, "ballot"),
     mailRecords.listBySubject(id),
   ]);
-  const url = ballotUrlTemplate(publicUrl);
+  const url = { ballot: ballotUrlTemplate(publicUrl) };
   return members.flatMap((member): Mail[] => {
     const email = people.find((person) => person.id === member.personId)?.email ?? member.email;
     const voter = { ...member, email };

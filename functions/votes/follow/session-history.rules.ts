@@ -23,12 +23,12 @@ export const buildSessionHistory = (
   const {
     agenda = [],
     extensions = [],
-    reminders = [],
     cancelledBefore = [],
     keptBack,
     closedEarly,
     chairDecision,
   } = session;
+  const reminders = (session.reminders ?? []).filter(({ invitationsOnly }) => !invitationsOnly);
   return [
     ...(agenda.length === 0 ? [] : [{ label: messages.agenda, value: agenda.join("\n") }]),
     ...cancelledBefore.map(({ title, by, at: time, cast = 0, reason }) => ({

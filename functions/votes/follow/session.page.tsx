@@ -56,7 +56,7 @@ type Props = {
  * An action that the session page confirms in a notice. `elsewhere`: the user tried to open a new
  * session, but this one already covers the same nominations.
  */
-export type SessionAction = "extend" | "remind" | "close" | "cancel" | "elsewhere";
+export type SessionAction = "extend" | "remind" | "invite" | "close" | "cancel" | "elsewhere";
 
 /** Renders a session: its turnout while it is open, and the full result once it is announced. */
 export const SessionPage = (props: Props) => {

@@ -5,14 +5,14 @@ import type { RoundExtension } from "../../../schemas/session-actions.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
-  votingNoteBlocks,
+  destinationBlocks,
   deadlineRow,
   toMailId,
   paragraph,
   paragraphForRelation,
   sessionFactsBlock,
   buildSessionMail,
-  voteButton,
+  type NoticeDestination,
   type BallotRelation,
   type SessionMailRecipient,
 } from "../session.mails.ts";
@@ -22,28 +22,19 @@ const messages = {
     subject: (due: string, title: string) => `Gia hạn bỏ phiếu đến ${due}: ${title}`,
     intro: (from: string, to: string) =>
       `Phiên bỏ phiếu đã được gia hạn: giờ đóng phiên chuyển từ ${from} sang ${to}.`,
-    voted: {
-      own: () => "Phiếu của ông/bà đã ở trong hòm và vẫn còn nguyên; ông/bà không cần làm gì thêm.",
+    next: {
+      own: () => "Nếu chưa bỏ phiếu, xin ông/bà bỏ phiếu trước hạn mới.",
       deputed: (deputy: string) =>
-        `Phiếu mà ${deputy} bỏ thay ông/bà đã ở trong hòm và vẫn còn nguyên; ông/bà không cần làm gì thêm.`,
+        `Ông/bà đã cử ${deputy} bỏ phiếu thay; ${deputy} cũng được báo giờ đóng mới. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây và bấm “Tự bỏ phiếu trở lại” trước.`,
       deputy: (member: string) =>
-        `Phiếu mà ông/bà bỏ thay ${member} đã ở trong hòm và vẫn còn nguyên; ông/bà không cần làm gì thêm.`,
+        `Nếu chưa bỏ phiếu thay ${member}, xin ông/bà bỏ phiếu trước hạn mới.`,
     },
-    link: {
-      own: () =>
-        "Ông/bà chưa bỏ phiếu. Thư này có đường dẫn mới; đường dẫn trong thư trước không còn dùng được.",
-      deputed: (deputy: string) =>
-        `${deputy} chưa bỏ phiếu thay ông/bà và cũng được báo giờ đóng mới. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn mới dưới đây và bấm “Tự bỏ phiếu trở lại” trước; đường dẫn trong thư trước không còn dùng được.`,
-      deputy: (member: string) =>
-        `Ông/bà chưa bỏ phiếu thay ${member}. Thư này có đường dẫn mới; đường dẫn trong thư trước không còn dùng được.`,
-    },
+    everyone:
+      "Mọi thành viên nhận thư như nhau, để không ai biết được ai đã bỏ phiếu. Phiếu đã bỏ vẫn còn nguyên, không cần bỏ lại.",
     outage: (minutes: number) =>
       `Hệ thống bị gián đoạn ${minutes} phút trong thời gian bỏ phiếu, nên phiên được tự gia hạn để bù lại.`,
-    linksKept:
-      "Phiếu này chưa được bỏ. Đường dẫn dưới đây và đường dẫn trong thư trước đều dùng được.",
     before: "Hạn trước",
     after: "Hạn mới",
-    see: "Xem phiên",
   },
   unreached: {
     subject: (title: string) => `Thư mời bỏ phiếu chưa tới, phiên được gia hạn: ${title}`,
@@ -57,8 +48,8 @@ const messages = {
 };
 
 /**
- * Builds the email that notifies a member or deputy of an extension. It has a new ballot link, or
- * confirms that the ballot already cast remains valid.
+ * Builds the email that notifies a member or deputy of an extension. It is the same whether or not
+ * they have voted.
  */
 export const buildExtensionMail = (
   session: Session,
@@ -69,7 +60,7 @@ export const buildExtensionMail = (
     to,
     lostSeconds,
   }: Pick<RoundExtension, "from" | "lostSeconds" | "to"> & { readonly number: number },
-  destination: { readonly ballot: string } | { readonly session: string },
+  destination: NoticeDestination,
   relation: BallotRelation,
 ): Mail => {
   const [before, after] = [formatDateTime(from, "vi"), formatDateTime(to, "vi")];
@@ -86,27 +77,9 @@ export const buildExtensionMail = (
         { label: messages.extended.before, value: before },
         { label: messages.extended.after, value: after },
       ]),
-      ...("ballot" in destination
-        ? [
-            lostSeconds === undefined
-              ? paragraphForRelation(messages.extended.link, relation)
-              : paragraph(messages.extended.linksKept),
-            voteButton(destination.ballot),
-            ...votingNoteBlocks(session),
-          ]
-        : [
-            paragraphForRelation(messages.extended.voted, relation),
-            // A deputy may have no account to sign in with.
-            ...(relation.as === "deputy"
-              ? []
-              : [
-                  {
-                    kind: "button",
-                    label: messages.extended.see,
-                    url: destination.session,
-                  } as const,
-                ]),
-          ]),
+      paragraphForRelation(messages.extended.next, relation),
+      ...destinationBlocks(session, destination),
+      paragraph(messages.extended.everyone),
     ],
   );
 };

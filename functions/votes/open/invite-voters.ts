@@ -1,5 +1,6 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import type { Mail } from "../../../schemas/mail.ts";
 import type { RoundExtension } from "../../../schemas/session-actions.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import { InviteVotersInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
@@ -18,6 +19,7 @@ import { seatHandoverMailId } from "../seats.mails.ts";
 import { findDeputyObstacle } from "../seats.rules.ts";
 import { updateSeating, loadMandates, loadRoundElectorate } from "../seats.ts";
 import { ballotInvitationMailId, listBallotRecipients } from "../session.mails.ts";
+import { listNoticeRecipients } from "../notice-recipients.rules.ts";
 import { notifyDeferredNominations } from "../notify-deferred.ts";
 import { buildExtensionMail, buildUnreachedVotersMail } from "./invite-voters.mails.ts";
 import { logDowntimeExtension } from "../extend-for-downtime.ts";
@@ -64,16 +66,13 @@ export const inviteVoters =
     if (opened.flagPlaces !== undefined) await notifyDeferredNominations(deps)(opened);
     const number = opened.extensions?.length ?? 0;
     const extension = opened.extensions?.at(-1);
-    await mapInBatches(
-      voters,
-      (voter) => {
-        const deputy = deputies.find(({ memberId }) => memberId === voter.personId);
-        return extension?.round === round
-          ? notifyExtension(deps, opened, { voter, deputy }, { ...extension, number })
-          : inviteVoter(deps, opened, voter, deputy);
-      },
-      5,
-    );
+    if (extension?.round === round) {
+      await notifyExtension(deps, storedSession, deputies, { ...extension, number });
+    } else {
+      const deputyOf = ({ personId }: Voter) =>
+        deputies.find(({ memberId }) => memberId === personId);
+      await mapInBatches(voters, (voter) => inviteVoter(deps, opened, voter, deputyOf(voter)), 5);
+    }
     if (extension?.round === round && extension.unreached) {
       await notifyOrganisers(deps, opened, { ...extension, number });
     }
@@ -142,23 +141,30 @@ const inviteVoter = async (
   });
 };
 
+/** Never reads the ballot box, so neither the recipients nor the text show who has voted. */
 const notifyExtension = async (
-  { mailer, ballotBoxes, publicUrl }: Pick<Deps, "ballotBoxes" | "mailer" | "publicUrl">,
+  { mailer, publicUrl }: Pick<Deps, "mailer" | "publicUrl">,
   session: Session,
-  { voter, deputy }: { readonly voter: Voter; readonly deputy: Mandate | undefined },
+  deputies: readonly Mandate[],
   extension: RoundExtension & { readonly number: number },
 ): Promise<void> => {
-  const voted = await ballotBoxes.hasVoted(session.id, session.round, voter.personId);
-  for (const { to, relation, mandate } of listBallotRecipients(voter, deputy)) {
-    const destination = voted
-      ? { session: `${publicUrl}/sessions/${session.id}` }
-      : { ballot: ballotUrlTemplate(publicUrl) };
-    await mailer.send({
-      ...buildExtensionMail(session, to, extension, destination, relation),
-      ...(!voted && { link: buildBallotLink(session, voter, mandate) }),
-      ...(extension.lostSeconds !== undefined && { keepsLinks: true }),
-    });
-  }
+  const { members, successors } = listNoticeRecipients(session);
+  const ballot = { ballot: ballotUrlTemplate(publicUrl) };
+  const sessionPage = { session: `${publicUrl}/sessions/${session.id}` };
+  const mails = [
+    ...members.flatMap((voter) => {
+      const deputy = deputies.find(({ memberId }) => memberId === voter.personId);
+      return listBallotRecipients(voter, deputy).map(({ to, relation, mandate }): Mail => ({
+        ...buildExtensionMail(session, to, extension, ballot, relation),
+        link: buildBallotLink(session, voter, mandate),
+        keepsLinks: true,
+      }));
+    }),
+    ...successors.map((to) =>
+      buildExtensionMail(session, to, extension, sessionPage, { as: "own" }),
+    ),
+  ];
+  await mapInBatches(mails, (mail) => mailer.send(mail), 5);
 };
 
 /**

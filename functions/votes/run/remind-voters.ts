@@ -1,3 +1,4 @@
+import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject, type DepsFrom } from "../../platform/inject.ts";
@@ -9,17 +10,22 @@ import type { Deps } from "../../ports/deps.ts";
 import { buildBallotInvitationMail } from "../ballot-invitation.mails.ts";
 import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../ballot-link.ts";
 import { loadManagedSession } from "../find-session.ts";
-import { roundVoters, sessionDisplayState } from "../../../schemas/rules/rounds.rules.ts";
+import { sessionDisplayState } from "../../../schemas/rules/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
-import { loadMandates, loadRoundElectorate } from "../seats.ts";
+import { loadMandates } from "../seats.ts";
 import { listBallotRecipients, toMailId } from "../session.mails.ts";
 import { listUnreachedVoters } from "../unreached.rules.ts";
-import { buildBallotReminderMail } from "../ballot-reminder.mails.ts";
-import { RemindVotersPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { buildBallotReminderMail, buildSuccessorReminderMails } from "../ballot-reminder.mails.ts";
+import { countRoundReminders } from "../count-reminders.ts";
+import { listNoticeRecipients } from "../notice-recipients.rules.ts";
+import {
+  type ReminderOffer,
+  RemindVotersPage,
+  SessionActionRefusedPage,
+} from "./session-actions.page.tsx";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
 const dependencies = [
-  providers.ballotBoxes,
   providers.clock,
   providers.mailer,
   providers.mailRecords,
@@ -49,14 +55,22 @@ export const remindVotersRoute =
         409,
       );
     if (session.state !== "open") return showRefusal();
-    if (method === "GET")
-      return htmlReply(RemindVotersPage({ pageContext, session, changed: false }));
+    const showForm = async (changed: boolean, status?: number) =>
+      htmlReply(
+        RemindVotersPage({ pageContext, session, changed, ...(await planReminder(deps, session)) }),
+        status,
+      );
+    if (method === "GET") return showForm(false);
     const number = Number(form.get("number"));
     switch (await remindVoters(deps)(session, viewer.person.id, number)) {
       case "reminded":
         return seeOther(`/sessions/${session.id}?said=remind`);
+      case "invited":
+        return seeOther(`/sessions/${session.id}?said=invite`);
+      case "nothing":
+        return showForm(false, 409);
       case "changed":
-        return htmlReply(RemindVotersPage({ pageContext, session, changed: true }), 409);
+        return showForm(true, 409);
       case "closed":
         return showRefusal();
     }
@@ -64,9 +78,25 @@ export const remindVotersRoute =
 
 /**
  * `reminded`: now or by an earlier submission of the same form. `changed`: another user changed the
- * session first.
+ * session first. `invited`: only undelivered invitations were sent again. `nothing`: there were none.
  */
-type Reminded = "reminded" | "closed" | "changed";
+type Reminded = "reminded" | "invited" | "nothing" | "closed" | "changed";
+
+/** Decides what the button sends. Before the opening and after the last reminder, only invitations. */
+const planReminder = async (
+  deps: DepsFrom<typeof dependencies>,
+  session: Session,
+): Promise<ReminderOffer> => {
+  const [sentCount, mandates, records] = await Promise.all([
+    countRoundReminders(deps, session),
+    loadMandates(deps)(session, session.round),
+    deps.mailRecords.listBySubject(session.id),
+  ]);
+  const isOpen = sessionDisplayState(session, deps.clock.now()) !== "called";
+  if (isOpen && sentCount < maxReminders) return { sentCount, sends: "reminders" };
+  const hasUnreached = listUnreachedVoters(session, records, mandates).length > 0;
+  return { sentCount, sends: hasUnreached ? "invitations" : "nothing" };
+};
 
 /**
  * Emails a new ballot link to every member and deputy, which revokes the previous link. Those who
@@ -79,9 +109,19 @@ export const remindVoters =
     const { clock, sessions } = deps;
     if (session.state !== "open" || session.closesAt <= clock.now()) return "closed";
     const reminders = session.reminders ?? [];
-    if (number !== reminders.length && number !== reminders.length + 1) return "changed";
-    if (number === reminders.length + 1) {
-      const reminder = { by, at: clock.now(), round: session.round };
+    if (number === 0 || (number !== reminders.length && number !== reminders.length + 1))
+      return "changed";
+    let reminder = reminders[number - 1];
+    if (reminder && reminder.round !== session.round) return "changed";
+    if (!reminder) {
+      const { sends } = await planReminder(deps, session);
+      if (sends === "nothing") return "nothing";
+      reminder = {
+        by,
+        at: clock.now(),
+        round: session.round,
+        ...(sends === "invitations" && { invitationsOnly: true }),
+      };
       try {
         await sessions.save({ ...session, reminders: [...reminders, reminder] });
       } catch (error) {
@@ -90,12 +130,13 @@ export const remindVoters =
       }
     }
     const unreached = await resendInvitations(deps, session, number);
-    // No reminders are sent before voting opens.
-    if (sessionDisplayState(session, clock.now()) === "called") return "reminded";
-    const { round } = session;
-    const voters = roundVoters(await loadRoundElectorate(deps)(session, round), round);
-    const toRemind = voters.filter(({ personId }) => !unreached.has(personId));
+    if (reminder.invitationsOnly) return "invited";
+    const toRemind = listNoticeRecipients(session).members.filter(
+      ({ personId }) => !unreached.has(personId),
+    );
     await mapInBatches(toRemind, (voter) => remindVoter(deps, session, voter, number), 5);
+    const others = buildSuccessorReminderMails(session, number, deps.publicUrl);
+    await deps.mailer.send(...others.filter(({ to }) => !unreached.has(to.personId)));
     return "reminded";
   };
 
@@ -151,7 +192,13 @@ const remindVoter = async (
   const deputy = await deps.seating.findMandate(session.id, session.round, voter.personId);
   for (const { to, relation, mandate } of listBallotRecipients(voter, deputy)) {
     await deps.mailer.send({
-      ...buildBallotReminderMail(session, to, number, ballotUrlTemplate(deps.publicUrl), relation),
+      ...buildBallotReminderMail(
+        session,
+        to,
+        number,
+        { ballot: ballotUrlTemplate(deps.publicUrl) },
+        relation,
+      ),
       link: buildBallotLink(session, voter, mandate),
     });
   }

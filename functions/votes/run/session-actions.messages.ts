@@ -26,7 +26,7 @@ export const sessionActionMessages = defineMessages({
       time: "Giờ đóng mới",
       timeHint: "Giờ Việt Nam, ví dụ 17:00",
       consequence:
-        "Mọi thành viên và người được cử bỏ phiếu thay nhận thư báo giờ đóng mới. Ai chưa bỏ phiếu nhận đường dẫn mới, đường dẫn cũ không còn dùng được. Phiếu đã bỏ vẫn còn nguyên.",
+        "Mọi thành viên và người được cử bỏ phiếu thay nhận thư báo giờ đóng mới. Thư không cho biết ai đã bỏ phiếu. Phiếu đã bỏ vẫn còn nguyên.",
       act: "Gia hạn và báo các thành viên",
       success: "Đã gia hạn phiên; thư báo đang được gửi tới các thành viên.",
       errors: {
@@ -41,9 +41,19 @@ export const sessionActionMessages = defineMessages({
       title: "Nhắc bỏ phiếu",
       consequence:
         "Mọi thành viên, và người được họ cử bỏ phiếu thay, đều nhận thư, để không lộ ai đã bỏ phiếu. Thư có đường dẫn mới; đường dẫn cũ của người đó không còn dùng được. Ai mà thư mời chưa tới được gửi lại thư mời, dù đã bỏ phiếu hay chưa.",
-      earlier: (times: number) => `Đã nhắc ${times} lần.`,
+      earlier: (times: number, max: number) =>
+        `Đã nhắc ${times} lần; mỗi vòng nhắc nhiều nhất ${max} lần, kể cả thư tự động.`,
+      enough: (times: number) => `Đã nhắc đủ ${times} lần, nên không gửi thêm thư nhắc`,
+      notOpen: "Chưa đến giờ bỏ phiếu, nên chưa gửi thư nhắc",
+      instead:
+        "Nếu cần, xin gọi điện cho các thành viên. Ai mất thư có thể đăng nhập để nhận lại đường dẫn.",
       act: "Gửi thư nhắc",
       success: "Đã gửi thư nhắc tới mọi thành viên.",
+    },
+    invite: {
+      consequence: "Chỉ người mà thư mời chưa tới được gửi lại thư mời, dù đã bỏ phiếu hay chưa.",
+      act: "Gửi lại thư mời",
+      success: "Đã gửi lại thư mời cho người chưa nhận được. Không gửi thư nhắc.",
     },
     close: {
       link: "Đóng phiên và kiểm phiếu ngay",
@@ -102,7 +112,7 @@ export const sessionActionMessages = defineMessages({
       extension: (from: string, to: string, name: string) => `từ ${from} sang ${to}; ${name}`,
       unreached: (names: string) => `hệ thống tự gia hạn, vì thư mời chưa tới kịp: ${names}`,
       outage: (minutes: number) => `hệ thống tự gia hạn, vì bị gián đoạn ${minutes} phút`,
-      reminded: "Đã nhắc",
+      reminded: "Người điều hành đã nhắc",
       times: (times: number) => `${times} lần`,
       closedEarly: "Đóng trước giờ",
       early: (at: string, from: string) => `${at}, thay cho ${from}`,
@@ -113,7 +123,7 @@ export const sessionActionMessages = defineMessages({
   },
   en: {
     heading: "Manage the session",
-    lead: "The system does not show who has or has not voted, because watching such a list would reveal who voted when. Reminders go automatically to those who have not voted.",
+    lead: "The system does not show who has or has not voted, because watching such a list would reveal who voted when. Reminders therefore go to every member.",
     back: "Back to the session",
     closed: {
       title: "Voting in this session has ended",
@@ -132,7 +142,7 @@ export const sessionActionMessages = defineMessages({
       time: "New closing time",
       timeHint: "Time in Vietnam, for example 17:00",
       consequence:
-        "Every member and deputy is notified of the new closing time by email. Those who have not voted get a new link, and their old link stops working. Ballots already cast remain valid.",
+        "Every member and deputy is notified of the new closing time by email. The email does not show who has voted. Ballots already cast remain valid.",
       act: "Extend and notify the members",
       success: "The session has been extended. The members are being notified by email.",
       errors: {
@@ -147,9 +157,20 @@ export const sessionActionMessages = defineMessages({
       title: "Remind the members to vote",
       consequence:
         "Every member and deputy gets the reminder, so that it does not show who has voted. It contains a new link, and their old link stops working. Anyone who did not receive the invitation gets it again, whether or not they have voted.",
-      earlier: (times: number) => `Reminded ${times} ${times === 1 ? "time" : "times"} so far.`,
+      earlier: (times: number, max: number) =>
+        `${times} of at most ${max} reminders have been sent in this round, automatic ones included.`,
+      enough: (times: number) => `${times} reminders have been sent, so no more are`,
+      notOpen: "Voting has not opened, so no reminder is sent yet",
+      instead:
+        "If needed, please phone the members. Anyone who lost the email can sign in to get a new link.",
       act: "Send the reminder",
       success: "Every member has been reminded.",
+    },
+    invite: {
+      consequence:
+        "Only those who did not receive the invitation get it again, whether or not they have voted.",
+      act: "Send the invitation again",
+      success: "The undelivered invitations were sent again. No reminder was sent.",
     },
     close: {
       link: "Close and count now",
@@ -212,7 +233,7 @@ export const sessionActionMessages = defineMessages({
       unreached: (names: string) =>
         `automatically, because the invitation did not reach ${names} in time`,
       outage: (minutes: number) => `automatically, after an outage of ${minutes} min`,
-      reminded: "Reminded",
+      reminded: "Reminded by the organiser",
       times: (times: number) => `${times} ${times === 1 ? "time" : "times"}`,
       closedEarly: "Closed early",
       early: (at: string, from: string) => `${at}, instead of ${from}`,

@@ -1,3 +1,4 @@
+import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Child } from "hono/jsx";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
@@ -125,17 +126,29 @@ export const ExtendSessionPage = (props: ExtendSessionPageProps) => {
   );
 };
 
-type RemindVotersPageProps = {
+/** How many reminders the round has had, and what the button would send now. */
+export type ReminderOffer = {
+  readonly sentCount: number;
+  readonly sends: "reminders" | "invitations" | "nothing";
+};
+
+type RemindVotersPageProps = ReminderOffer & {
   readonly pageContext: PageContext;
   readonly session: Session;
   readonly changed: boolean;
 };
 
-/** Renders the confirmation page for reminding members who have not voted, without naming them. */
-export const RemindVotersPage = ({ pageContext, session, changed }: RemindVotersPageProps) => {
+/** Renders the confirmation page for reminding the members, or says why no reminder can be sent. */
+export const RemindVotersPage = ({
+  pageContext,
+  session,
+  changed,
+  sentCount,
+  sends,
+}: RemindVotersPageProps) => {
   const messages = sessionActionMessages[pageContext.language];
   const { remind } = messages;
-  const reminderCount = session.reminders?.length ?? 0;
+  const action = sends === "reminders" ? remind : messages.invite;
   const back = `/sessions/${session.id}`;
   return (
     <SessionActionPage pageContext={pageContext} session={session} title={remind.title}>
@@ -145,16 +158,31 @@ export const RemindVotersPage = ({ pageContext, session, changed }: RemindVoters
         </Notice>
       )}
       <p>{messages.lead}</p>
-      {reminderCount > 0 && <p>{remind.earlier(reminderCount)}</p>}
-      <ConfirmStep
-        pageContext={pageContext}
-        action={pagePathname(pageContext)}
-        submitLabel={remind.act}
-        values={{ number: String(reminderCount + 1) }}
-        back={{ href: back, label: messages.back }}
-      >
-        <p>{remind.consequence}</p>
-      </ConfirmStep>
+      {sends === "reminders" ? (
+        <p>{remind.earlier(sentCount, maxReminders)}</p>
+      ) : (
+        <Notice
+          kind="warning"
+          title={sentCount < maxReminders ? remind.notOpen : remind.enough(sentCount)}
+        >
+          <p>{remind.instead}</p>
+        </Notice>
+      )}
+      {sends === "nothing" ? (
+        <p>
+          <a href={back}>{messages.back}</a>
+        </p>
+      ) : (
+        <ConfirmStep
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={action.act}
+          values={{ number: String((session.reminders?.length ?? 0) + 1) }}
+          back={{ href: back, label: messages.back }}
+        >
+          <p>{action.consequence}</p>
+        </ConfirmStep>
+      )}
     </SessionActionPage>
   );
 };

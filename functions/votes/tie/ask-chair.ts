@@ -1,4 +1,5 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Seat } from "../../../schemas/registry.ts";
@@ -9,17 +10,20 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { buildMailsForOfficers } from "../../nominations/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
 import { findFinalTie } from "../results.rules.ts";
 import { findRecusals } from "../../../schemas/rules/current-voters.rules.ts";
-import { buildTieBreakRequestMail } from "./chair.mails.ts";
+import { buildTieBreakRequestMail, buildTiePassedOnMail } from "./chair.mails.ts";
 import { tieBreakDue } from "./chair.rules.ts";
 
 const dependencies = [
   providers.clock,
   providers.executions,
   providers.mailer,
+  providers.nominations,
   providers.publicUrl,
   providers.registry,
   providers.sessions,
@@ -59,8 +63,27 @@ export const askChair =
     };
     await sessions.save(waitingSession);
     await deps.mailer.send(buildChairMailWithLink(deps, waitingSession, chair, wait));
+    if (wait.asked === 1) await notifyNominatorsIfPassedOn(deps, session);
     return { parked: true };
   };
+
+const notifyNominatorsIfPassedOn = async (
+  deps: DepsFrom<typeof dependencies>,
+  session: Session,
+): Promise<void> => {
+  const silentCount = session.chairWait?.silentIds?.length ?? 0;
+  if (silentCount === 0) return;
+  const ids = findFinalTie(session)?.tied.map(({ nominationId }) => nominationId) ?? [];
+  const waiting = (await deps.nominations.findMany(ids)).filter(
+    ({ state }) => state === "in-stage",
+  );
+  await mapInBatches(waiting, async (nomination) => {
+    const mails = await buildMailsForOfficers(deps)(nomination, (context) =>
+      buildTiePassedOnMail(context, `${session.id}-chair-${silentCount}`),
+    );
+    await deps.mailer.send(...mails);
+  });
+};
 
 const buildChairMailWithLink = (
   { publicUrl }: Pick<Deps, "publicUrl">,
@@ -88,8 +111,9 @@ const buildChairMailWithLink = (
 
 /**
  * Finds who breaks a session's tie: the current holder of the chair's seat. If a cluster's leader
- * is silent or recused from a tied nominee, it falls to the deputy leader, then to the council's chair. That
- * is usual in small clusters, where ties come from recusals. Returns undefined if none is left.
+ * is silent or recused from a tied nominee, it falls to the deputy leader, then to the council's
+ * chair. That is usual in small clusters, where ties come from recusals. After a silent chair, the
+ * policy's last resort is asked too. Returns undefined if none is left.
  */
 const findTieBreaker =
   (deps: Pick<Deps, "clock" | "registry">) =>
@@ -108,14 +132,18 @@ const loadTieBreakerSeats = async (
   { registry }: Pick<Deps, "registry">,
   session: Session,
 ): Promise<readonly Seat[]> => {
-  const councilChairSeat: Seat = { role: "council-chair", organisationId: nationalAllianceId };
-  if (session.clusterId === undefined) return [councilChairSeat];
+  const lastResort = session.chairWait?.silentIds ? [chairPolicy.lastResort] : [];
+  const nationalSeats = (["council-chair", ...lastResort] as const).map((role): Seat => ({
+    role,
+    organisationId: nationalAllianceId,
+  }));
+  if (session.clusterId === undefined) return nationalSeats;
   const season = await registry.findSeason(session.seasonId);
   const cluster = season && (await registry.findCluster(session.clusterId, season.year));
   const clusterSeats = [cluster?.leader, cluster?.deputy].flatMap((organisationId) =>
     organisationId === undefined ? [] : [{ role: "cluster-voter", organisationId } as const],
   );
-  return [...clusterSeats, councilChairSeat];
+  return [...clusterSeats, ...nationalSeats];
 };
 
 const mayBreakTie = async (

@@ -3,6 +3,12 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import {
+  buildNominationMail,
+  nominationFactsBlock,
+  type NominationMailContext,
+  nominationPageButton,
+} from "../../nominations/nomination.mails.ts";
 import { findFinalTie } from "../results.rules.ts";
 import { toMailId, paragraph, sessionFactsBlock, buildSessionMail } from "../session.mails.ts";
 
@@ -57,3 +63,21 @@ export const buildTieBreakRequestMail = (
     ],
   );
 };
+
+/** Builds the email that tells a nominator that a silent chair's tie has passed to someone else. */
+export const buildTiePassedOnMail = (context: NominationMailContext, occasion: string): Mail => ({
+  ...buildNominationMail(
+    context,
+    "escalated",
+    occasion,
+    `Hồ sơ chậm, đã chuyển người khác xử lý: ${context.nomination.nominee.name}`,
+    [
+      paragraph(
+        "Phiên bỏ phiếu cần chủ tọa quyết định mà chủ tọa chưa trả lời, nên người khác đã được mời quyết định thay. Ông/bà không cần làm gì thêm.",
+      ),
+      nominationFactsBlock(context),
+      nominationPageButton(context, "Xem hồ sơ"),
+    ],
+  ),
+  mayWait: true,
+});

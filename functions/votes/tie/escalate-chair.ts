@@ -15,8 +15,8 @@ const dependencies = [providers.clock, providers.mailRecords, providers.sessions
 
 /**
  * Workflow step for a chair who has not answered. A decision that arrived in the meantime wins.
- * Otherwise the chair is reminded, and after the last reminder a cluster's tie passes to the next
- * chair and the council's is left undecided. A chair whom no email reached is asked twice as often.
+ * Otherwise the chair is reminded, and after the last reminder the tie passes to the next
+ * chair. A chair whom no email reached is asked twice as often.
  * Idempotent, and never breaks the tie itself.
  */
 export const escalateChair =
@@ -36,13 +36,14 @@ export const escalateChair =
       }) as const;
     if (now < nextChairStepAt(wait))
       return { outcome: "waiting", secondsToAnswer: secondsBetween(now, nextChairStepAt(wait)) };
+    const { chairId, silentIds = [] } = wait;
     const mails = await mailRecords.listBySubject(sessionId);
     const wasDelivered = mails.some(
-      ({ kind, state }) => kind === "chair-asked" && state === "sent",
+      ({ kind, state, personId }) =>
+        kind === "chair-asked" && state === "sent" && !silentIds.includes(personId),
     );
     const isLastRequest = wait.asked >= (chairPolicy.reminders + 1) * (wasDelivered ? 1 : 2);
-    const { chairId, silentIds = [] } = wait;
-    if (isLastRequest && (session.clusterId === undefined || chairId === undefined)) {
+    if (isLastRequest && chairId === undefined) {
       await sessions.save({ ...session, chairWait: { ...wait, lapsed: now } });
       return { outcome: "settled" };
     }

@@ -72,13 +72,13 @@ it("notifies deputies of an extension, confirming the ballot of those who have v
     await deps.steps.invite({ sessionId, round: 1, taskToken });
   expect(mailsOf("ballot-extended")).toHaveLength(7);
   const [voted] = mailsTo("ballot-extended", addressOf("an-dak-nong"));
-  expect(voted?.text).toContain("Phiếu mà ông/bà bỏ thay An dak-nong đã ở trong hòm");
+  expect(voted?.text).toContain("Nếu chưa bỏ phiếu thay An dak-nong");
   expect(voted?.text).not.toContain("/sessions/");
   const [waiting] = mailsTo("ballot-extended", addressOf("an-dak-lak"));
   const fields = { step: "cast", ...agreeTo(1, 2) };
   expect((await deps.ballotRoute(aBallotRequest(tokenIn(waiting!.text), fields))).status).toBe(303);
   const [member] = mailsTo("ballot-extended", "an@dak-lak.example");
-  expect(member?.text).toContain("Thay an-dak-lak chưa bỏ phiếu thay ông/bà");
+  expect(member?.text).toContain("Ông/bà đã cử Thay an-dak-lak bỏ phiếu thay");
 });
 
 it("reminds members and deputies before the closing, with links that work", async () => {

@@ -102,7 +102,7 @@ describe("while a session is open", () => {
 
   const later = { from: oldClosing, date: "2022-10-18", time: "17:00" };
 
-  it("it is extended once and all members are notified, with a link for those yet to vote", async () => {
+  it("it is extended once and all members are notified, in the same words whether or not they have voted", async () => {
     expect((await extend(later)).status).toBe(303);
     await run.resume();
     expect((await extend(later)).status).toBe(303);
@@ -112,8 +112,10 @@ describe("while a session is open", () => {
     expect(extensions).toMatchObject([{ by: "an-lam-dong", from: oldClosing, to: closesAt }]);
     const notices = mailsOf("ballot-extended");
     expect(notices).toHaveLength(5);
-    const withLink = notices.filter(({ text }) => text.includes("/ballot/"));
-    expect(recipientsOf(withLink)).toEqual(["an-dak-lak", "an-dak-nong", "an-lam-dong"]);
+    const anonymous = notices.map(({ text, to }) =>
+      text.replace(to.name, "").replaceAll(/\/ballot\/[\w-]+/gu, "/ballot/"),
+    );
+    expect([...new Set(anonymous)]).toEqual([expect.stringContaining("/ballot/")]);
     const stale = await extend({ ...later, date: "2022-10-19" });
     expect([stale.status, String(stale.body).includes("Phiên vừa có thay đổi")]).toEqual([
       409,

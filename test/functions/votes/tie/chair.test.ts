@@ -107,22 +107,40 @@ describe("a tie after two rounds", () => {
     });
   });
 
-  it("is put to the chair three times, after which the nominees keep waiting", async () => {
+  it("passes from a silent council chair to the chairman, and the nominators are told", async () => {
+    const officer = {
+      role: "officer",
+      organisationId: "htx-kon-tum",
+      personId: "hoa",
+      from: "2022-01-01",
+    };
+    await deps.importRegistryFile(RegistryFile.parse({ roles: [officer] }));
+    for (const day of [13, 16, 19]) await run.advanceTo(`2022-10-${day}T01:00:00.000Z`);
+    const recipients = chairRequests().map(({ to }) => to.personId);
+    expect(recipients).toEqual(["council-1", "council-1", "council-1", "chu-tich"]);
+    const held = await deps.mailRecords.listHeldForDigest("hoa");
+    const told = [...held, ...deps.mails].filter(({ subject }) => subject.startsWith("Hồ sơ chậm"));
+    expect(told).toHaveLength(1);
+    await chairPage(deps.chairToken(), choiceFields([1, 2, 3, 4], "Thay chủ tọa"));
+    expect((await deps.loadSession(1)).chairDecision?.by).toBe("chu-tich");
+  });
+
+  it("is put to each chair three times, after which the nominees keep waiting", async () => {
     const first = deps.chairToken();
     await run.advanceTo("2022-10-13T01:00:00.000Z");
     expect((await chairPage(first)).status).toBe(410);
-    await run.advanceTo("2022-10-16T01:00:00.000Z");
-    expect(chairRequests()).toHaveLength(3);
+    for (const day of [16, 19, 22, 25]) await run.advanceTo(`2022-10-${day}T01:00:00.000Z`);
+    expect(chairRequests()).toHaveLength(6);
     expect(chairRequests().at(-1)?.subject).toMatch(/^Nhắc: cần chủ tọa quyết định/);
     const last = deps.chairToken();
-    await run.advanceTo("2022-10-19T01:00:00.000Z");
+    await run.advanceTo("2022-10-28T01:00:00.000Z");
     await run.resume();
     expect(run.ending()?.status).toBe("SUCCEEDED");
     expect((await deps.loadSession(1)).state).toBe("announced");
     const late = await chairPage(last, choiceFields([1, 2, 3, 4], "Muộn"));
     expect([late.status, (await deps.loadSession(1)).chairDecision]).toEqual([409, undefined]);
     expect(deps.resumed.filter(({ token }) => token.startsWith("token of"))).toEqual([]);
-    expect(await deps.open(2, { date: "2022-10-25" })).toMatchObject({ outcome: "opened" });
+    expect(await deps.open(2, { date: "2022-11-03" })).toMatchObject({ outcome: "opened" });
   });
 
   it("keeps its deadline through the reminders, and then passes to the next chair", async () => {
