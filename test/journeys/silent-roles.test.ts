@@ -6,7 +6,8 @@ import { draftNomination, requestHeadConfirmation } from "../../infra/local/demo
 import { buildNominationInput, readDemoNominees } from "../../infra/local/demo/nominees.ts";
 import { signByMail } from "../../infra/local/demo/sign.ts";
 import { castByMail, openSession } from "../../infra/local/demo/vote.ts";
-import { maxReminders } from "../../schemas/catalogue/reminder-policy.ts";
+import { chairPolicy, maxReminders } from "../../schemas/catalogue/reminder-policy.ts";
+import { registrationApplicant as newcomer } from "../browser/cooperatives.ts";
 import {
   createDraftNomination,
   createSubmittedNomination,
@@ -14,6 +15,7 @@ import {
 } from "./create-nomination.ts";
 import { postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { type SeasonHost, startSeasonHost } from "./season-host.ts";
+import { settleTie } from "./votes/play-cluster.ts";
 
 const day = 86_400_000;
 const flagSeason = "co-thi-dua-2022";
@@ -27,6 +29,7 @@ const office = "thue@chu-se.example";
 
 let host: SeasonHost;
 let flag: TestNomination;
+const rivals: TestNomination[] = [];
 let unsubmitted: TestNomination;
 let headsOfficer: string;
 let returned: TestNomination;
@@ -51,14 +54,40 @@ const answer = async (
   await host.settled();
 };
 const openVote = async (opener: string, body: "cluster" | "council", title: string) => {
-  const plan = { opener, body, title, season: flagSeason, note: "", candidates: [flag.name] };
+  const candidates = [flag, ...(body === "cluster" ? rivals : [])].map(({ name }) => name);
+  const plan = { opener, body, title, season: flagSeason, note: "", candidates };
   const id = await openSession(host.url, { ...plan, date: inDays(3), time: "08:30" });
   await host.settled();
   return id;
 };
 
+/** With `flag`, four nominees for three flags, each from another voter's province, so that they tie. */
+const submitRivals = async () => {
+  for (const [nominee, itsReviewer] of [
+    ["htx-cong-bang-po-ko", demoUsers.reviewerIn["Kon Tum"]],
+    ["htx-cong-bang-thuan-an", demoUsers.reviewerIn["Đắk Nông"]],
+    ["lien-minh-htx-dak-lak", undefined],
+  ] as const) {
+    const rival = await createSubmittedNomination(host, {
+      nominee,
+      season: flagSeason,
+      award: "FLAG_VCA",
+    });
+    if (itsReviewer !== undefined) await answer(itsReviewer, rival, { answer: "approve" });
+    rivals.push(rival);
+  }
+};
+
+const applyAsNewcomer = async () => {
+  const phone = createBrowser(host.url);
+  const page = await phone.send(await phone.open("/join"), postsTo("/join"), newcomer);
+  const code = /\d{4}-\d{4}/.exec((await mailsTo(newcomer.email, "")).join())?.[0] ?? "";
+  await phone.send(page, postsTo("/join/code"), { code });
+};
+
 beforeAll(async () => {
   host = await startSeasonHost();
+  await applyAsNewcomer();
   flag = await createSubmittedNomination(host, { season: flagSeason, award: "FLAG_VCA" });
   const meritSeason = { nominee: "htx-cong-bang-thuan-an", season: "bang-khen-2022" };
   unsubmitted = await createDraftNomination(host, { ...meritSeason, person: "Siu Quên Nộp" });
@@ -88,6 +117,21 @@ it("passes a silent reviewer's dossier to the desk, which goes on without a sile
   expect(await count(flag.officer, "đã được chuyển cho Ban Tổ chức cán bộ")).toBe(1);
   expect(await recordOf(flag)).toMatchObject({ current: 0, holder: { role: "desk" } });
   await answer(demoUsers.desk, flag, { answer: "approve" });
+  await submitRivals();
+});
+
+it("lets the desk confirm a newcomer whose province stays silent", async () => {
+  expect(await count(reviewer, "/unit/")).toBe(1 + maxReminders);
+  expect(await count(newcomer.email, "đã được đề nghị xác nhận thay")).toBe(1);
+  const link = await waitForEmailedLink(host.url, demoUsers.desk, "unit", newcomer.unit);
+  const desk = createBrowser(host.url);
+  await desk.send(await desk.open(link), postsTo(link), { answer: "confirmed" });
+  await host.settled();
+  const browser = await signedInBrowser(host.url, demoUsers.desk);
+  expect((await browser.open("/registry/organisations?province=Gia+Lai")).html).not.toContain(
+    "/registry/requests/",
+  );
+  expect((await browser.open(`/registry?q=${newcomer.email}`)).text).toContain(newcomer.unit);
 });
 
 it("lets the desk open a silent cluster leader's vote, and reminds every voter alike", async () => {
@@ -105,17 +149,40 @@ it("lets the desk open a silent cluster leader's vote, and reminds every voter a
   expect((await member.open("/sessions")).text).toContain(title);
   await member.send(await member.open(`/sessions/${id}`), postsTo(`/sessions/${id}/link`));
   expect(await count(forgetful, "/ballot/")).toBe(2);
-  for (const voter of [forgetful, second, third])
+  for (const voter of [forgetful, second, third, leader])
     await castByMail(host.url, voter, title, () => "agree");
   await host.advanceTime(2 * day + 2 * 3_600_000);
-  await host.advanceTime(2 * day);
+  await host.advanceTime(day);
   expect(await count(silentVoter, "Nhắc bỏ phiếu")).toBe(2);
   expect(await count(second, "Nhắc bỏ phiếu")).toBe(2);
+});
+
+it("passes a tie from the silent council chair to the chairman", async () => {
+  const title = "Bình xét của cụm";
+  for (const voter of Object.values(demoUsers.voters))
+    await castByMail(host.url, voter, title, () => (voter === silentVoter ? "abstain" : "agree"));
+  await host.settled();
+  await host.advanceTime(11 * day);
+  expect(await count(demoUsers.council[0]!, "/chair/")).toBe(1 + chairPolicy.reminders);
+  expect(await count(flag.officer, "được mời quyết định thay")).toBe(1);
+  expect(await recordOf(flag)).toMatchObject({ current: 1 });
+  const link = await waitForEmailedLink(host.url, demoUsers.chairman, "chair", title);
+  const chosen = rivals.slice(0, 2);
+  await settleTie(
+    host.url,
+    link,
+    [flag, ...chosen].map(({ id }) => id),
+    "Thay chủ tọa vắng mặt.",
+  );
+  await host.settled();
   expect(await recordOf(flag)).toMatchObject({ current: 2 });
+  for (const rival of chosen)
+    await answer(demoUsers.desk, rival, { answer: "reject", reason: "Chưa đủ tiêu chuẩn." });
+  for (const rival of rivals) expect(await recordOf(rival)).toMatchObject({ state: "closed" });
 });
 
 it("passes a silent desk's appraisal to the administrator", async () => {
-  await host.advanceTime(38 * day);
+  await host.advanceTime(40 * day);
   expect(await count(administrator, "Cần xử lý thay")).toBe(1);
   expect(await count(flag.officer, "được chuyển cho quản trị viên")).toBe(1);
   const browser = await signedInBrowser(host.url, administrator);
@@ -169,4 +236,18 @@ it("ends the season with the signature of a silent chairman's approved stand-in"
   await host.settled();
   expect(await recordOf(flag)).toMatchObject({ state: "closed", ending: "decided" });
   expect(await count(leader, "Mở phiên bỏ phiếu")).toBe(1 + maxReminders);
+});
+
+it("has sent nobody more than three reminders with one subject", async () => {
+  const reminders = (await fetchEmailsTo(host.url, "")).filter(({ subject }) =>
+    subject.startsWith("Nhắc"),
+  );
+  const groups = Map.groupBy(
+    reminders,
+    ({ to, subject }) => `${JSON.stringify(to)} ${subject.replaceAll(/[\d/]/gu, "")}`,
+  );
+  expect(groups.size).toBeGreaterThan(5);
+  expect(
+    [...groups].filter(([, mails]) => mails.length > maxReminders).map(([key]) => key),
+  ).toEqual([]);
 });
