@@ -1,5 +1,6 @@
 import { signatureDue } from "../../schemas/rules/deadline.rules.ts";
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
+import { maxReminders } from "../../schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { Seat } from "../../schemas/registry.ts";
@@ -57,6 +58,26 @@ export const buildSignatureRequestEmails =
         expires: addSeconds(due < clock.now() ? clock.now() : due, graceSeconds),
       },
     }));
+  };
+
+/**
+ * Builds a reminder for each signer who has not had the last one. `occasion` is `r` and a number for
+ * an automatic reminder, and `m` and a number for one sent by hand.
+ */
+export const buildSignatureReminders =
+  (deps: Pick<Deps, "clock" | "mailRecords" | "nominations" | "publicUrl" | "registry">) =>
+  async (decision: Decision, occasion: `${"m" | "r"}${number}`): Promise<Mail[]> => {
+    const [mails, records] = await Promise.all([
+      buildSignatureRequestEmails(deps)(decision, true, occasion),
+      deps.mailRecords.listBySubject(decision.id),
+    ]);
+    const reminders = records.filter(
+      ({ id, state }) => /-\d\d-[mr]\d+-/u.test(id) && state !== "bounced",
+    );
+    return mails.filter(
+      ({ to }) =>
+        reminders.filter(({ personId }) => personId === to.personId).length < maxReminders,
+    );
   };
 
 /**

@@ -1,3 +1,4 @@
+import { hasNoReminderLeft } from "../../schemas/rules/deadline.rules.ts";
 import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import { findUnreachedRecipients } from "../platform/mails/unreached.rules.ts";
@@ -67,6 +68,7 @@ export const buildDeskRows = async <Item extends ListedNomination>(
       unreached: findUnreachedRecipients(mails, now).filter(({ personId }) =>
         ids.includes(personId),
       ),
+      hasNoReminderLeft: hasNoReminderLeft(nomination, now),
       isAnswered: stage?.answer !== undefined,
       allRecused: canReassignStage(nomination) && areAllHoldersRecused(stage, ids),
     };

@@ -16,6 +16,7 @@ export type DeskRow = {
   readonly unreached: readonly UnreachedRecipient[];
   /** Every holder of the seat is recused, so the desk must reassign the review. */
   readonly allRecused: boolean;
+  readonly hasNoReminderLeft: boolean;
   /** Its review is answered, and the workflow is about to move it on. */
   readonly isAnswered: boolean;
   /** Why the nomination is stalled, if it is. */
@@ -34,7 +35,7 @@ export type StalledRow = DeskRow & { readonly stall: Stall };
  */
 export const deskReturnUrl = (
   to: string | null | undefined,
-  outcome: "reminded" | "reassigned" | "changed" | "before" | "unheld",
+  outcome: "reminded" | "reassigned" | "changed" | "before" | "unheld" | "enough",
   mails: readonly string[] = [],
 ): string => {
   const [path = "", query = ""] = sameSitePath(to).split("?");

@@ -1,4 +1,3 @@
-import { maxReminders } from "../../schemas/catalogue/reminder-policy.ts";
 import type { Mail, MailRecord } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Person, PersonRole } from "../../schemas/registry.ts";
@@ -15,6 +14,7 @@ import { loadEligibleResponders } from "../nominations/recipients.ts";
 import type { PendingStage } from "../nominations/waiting/waiting.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import { canRemindHolder, votingScopes } from "../nominations/follow/desk-actions.rules.ts";
+import { applyReminderLimit, wasRemindedToday } from "./reminder-limit.ts";
 
 type RemindDeps = Pick<
   Deps,
@@ -39,6 +39,8 @@ type RemindResult = {
   readonly earlier: readonly MailRecord[];
   /** Number of nominations that nobody can be reminded of, because no eligible person holds them. */
   readonly unheld: number;
+  /** True if a nomination had already had its last reminder. */
+  readonly hasReachedLimit: boolean;
 };
 
 /**
@@ -56,8 +58,9 @@ export const sendReminders =
   ): Promise<RemindResult> => {
     const sessions = await loadRelatedSessions(deps)(nominations);
     const remindable = nominations.filter((nomination) => canRemindHolder(nomination, sessions));
+    const { allowed, hasReachedLimit } = await applyReminderLimit(deps, remindable);
     const pending = (
-      await mapInBatches(remindable, (nomination) => planReminder(deps, nomination))
+      await mapInBatches(allowed, (nomination) => planReminder(deps, nomination))
     ).flat();
     const plans = pending.filter(({ people }) => people.length > 0);
     await mapInBatches(
@@ -81,7 +84,9 @@ export const sendReminders =
     await deps.mailer.send(...reminderEmails, ...recorded.flatMap(({ others }) => others));
     const earlierRecords = plans.filter((plan) => !unsent.includes(plan)).flatMap(recordsOf);
     return {
-      count: recorded.length,
+      count: recorded.filter((plan) => nominations.some(({ id }) => id === plan.nomination.id))
+        .length,
+      hasReachedLimit,
       unheld: pending.length - plans.length,
       earlier: earlierRecords.filter((record) => record !== undefined),
     };
@@ -147,7 +152,10 @@ const recordReminder = async (
 ): Promise<ReminderPlan[]> => {
   const { nomination: before, stage } = plan;
   const at = clock.now();
-  const remindedAt = [...(before.wait?.remindedAt ?? []), at].slice(0, maxReminders);
+  const remindedAt = [
+    ...(before.wait?.remindedAt ?? []),
+    ...(wasRemindedToday(before, at) ? [] : [at]),
+  ];
   const facts = { stage: stage.stage, organisation: stage.holder.organisationId };
   try {
     const nomination = await nominations.save({

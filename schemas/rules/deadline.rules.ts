@@ -139,6 +139,16 @@ export const countDueReminders = (
   now: Instant,
 ): number => reminders.filter((at) => at <= now).length;
 
+/** Returns whether a nomination's holder has had the last reminder, automatic or sent by hand. */
+export const hasNoReminderLeft = (nomination: WaitingNomination, now: Instant): boolean => {
+  const { holder, wait } = nomination;
+  const deadline = nominationDeadline(nomination, now);
+  // A silent cluster leader remains the holder while the desk's own reminders run.
+  if (holder?.role === "cluster-voter" && wait?.passedOn) return true;
+  const automatic = deadline ? countDueReminders(deadline, now) : 0;
+  return automatic + (wait?.remindedAt?.length ?? 0) >= maxReminders;
+};
+
 /**
  * Moves a nomination's deadline and records why. The task is then reported as new, even if the date
  * stays the same.

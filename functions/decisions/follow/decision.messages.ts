@@ -1,3 +1,4 @@
+import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Messages for the desk's decision page and the cancellation form. */
@@ -100,6 +101,10 @@ export const decisionDetailMessages = defineMessages({
       unheld: {
         title: "Chưa gửi thư nhắc cho ai",
         next: "Hiện không có ai ký được quyết định này. Người quản trị cần ghi người ký hoặc người ký thay.",
+      },
+      enough: {
+        title: `Không gửi thêm: việc này đã hết ${maxReminders} lượt nhắc`,
+        next: "Tính cả thư nhắc tự động. Xin gọi điện cho Chủ tịch, hoặc nhờ người quản trị cử người ký thay.",
       },
       reminded: { title: "Đã gửi thư nhắc", next: "Đường dẫn mới thay cho đường dẫn cũ." },
       before: {
@@ -220,6 +225,10 @@ export const decisionDetailMessages = defineMessages({
     editMerit: "Edit",
     notices: {
       merit: { title: "The merit line was saved", next: "The signer will see it in the draft." },
+      enough: {
+        title: `No reminder was sent: all ${maxReminders} are used up`,
+        next: "Automatic reminders count too. Please phone the chairman, or ask an administrator to name a stand-in.",
+      },
       unheld: {
         title: "No reminder was sent",
         next: "Nobody can sign this decision now. An administrator must appoint a signer or a stand-in.",

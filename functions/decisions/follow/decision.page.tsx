@@ -28,14 +28,7 @@ import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
  * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a
  * reminder was already sent today.
  */
-export type DecisionNotice =
-  | "before"
-  | "reminded"
-  | "drafted"
-  | "cancelled"
-  | "changed"
-  | "merit"
-  | "unheld";
+export type DecisionNotice = keyof typeof decisionDetailMessages.vi.notices;
 
 /** The data shown on the desk's page for one decision. */
 type DecisionView = {
@@ -68,7 +61,7 @@ export const DecisionPage = (view: DecisionView) => {
     <Layout pageContext={pageContext} title={title}>
       {notice !== undefined && (
         <Notice
-          kind={["changed", "before", "unheld"].includes(notice) ? "warning" : "done"}
+          kind={["changed", "before", "unheld", "enough"].includes(notice) ? "warning" : "done"}
           title={messages.notices[notice].title}
         >
           <p>{messages.notices[notice].next}</p>

@@ -7,7 +7,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildSignatureRequestEmails, loadEligibleSigners } from "../ask-signer.ts";
+import { buildSignatureReminders, loadEligibleSigners } from "../ask-signer.ts";
 import { loadDecisionForDesk } from "../find-decision.ts";
 
 const dependencies = [
@@ -21,7 +21,7 @@ const dependencies = [
 ];
 
 /**
- * Sends the chairman a signing reminder, at most once a day unless an email bounced. The reminder
+ * Sends the chairman a signing reminder, within the limit and at most once a day unless an email bounced. The reminder
  * is saved before sending, on condition that the decision is unchanged since the form was shown.
  */
 export const remindSigner =
@@ -32,12 +32,14 @@ export const remindSigner =
     form,
   }: Pick<SignedInRequest, "viewer" | "params" | "form">): Promise<Reply> => {
     const { decision } = await loadDecisionForDesk(deps)(viewer, params["id"]);
-    const redirectWith = (notice: "before" | "changed" | "reminded" | "unheld") =>
+    const redirectWith = (notice: "before" | "changed" | "reminded" | "unheld" | "enough") =>
       seeOther(`/decisions/${decision.id}?said=${notice}`);
     const { state, version, remindedAt } = decision;
     if (state !== "waiting" || form.get("form") !== String(version)) return redirectWith("changed");
     if ((await loadEligibleSigners(deps)(decision)).eligible.length === 0)
       return redirectWith("unheld");
+    const mails = await buildSignatureReminders(deps)(decision, `m${version}`);
+    if (mails.length === 0) return redirectWith("enough");
     const today = toLocalDate(deps.clock.now());
     if (
       remindedAt !== undefined &&
@@ -46,7 +48,6 @@ export const remindSigner =
     )
       return redirectWith("before");
     try {
-      const mails = await buildSignatureRequestEmails(deps)(decision, true, `m${version}`);
       await deps.decisions.save({ ...decision, remindedAt: deps.clock.now() }, mails);
       await deps.mailer.sendQueued(...mails);
       return redirectWith("reminded");

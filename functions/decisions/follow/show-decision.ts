@@ -69,6 +69,7 @@ const notices: readonly DecisionNotice[] = [
   "changed",
   "merit",
   "unheld",
+  "enough",
 ];
 
 export const handler = page({

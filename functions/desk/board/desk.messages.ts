@@ -94,9 +94,10 @@ export const deskMessages = defineMessages({
         next:
           left === 0
             ? "Thư nhắc đi ngay; việc mới chuyển được báo trong thư việc của ngày."
-            : `${left} hồ sơ còn lại giữ nguyên: thao tác không áp dụng được, hồ sơ vừa thay đổi, không có ai để nhắc, hoặc nơi đang giữ đã được nhắc hôm nay.`,
+            : `${left} hồ sơ còn lại giữ nguyên: thao tác không áp dụng được, hồ sơ vừa thay đổi, không có ai để nhắc, đã hết lượt nhắc, hoặc nơi đang giữ đã được nhắc hôm nay.`,
       }),
       unheld: nominationMessages.vi.said.unheld,
+      enough: nominationMessages.vi.said.enough,
       none: {
         title: "Chưa chọn hồ sơ nào",
         next: "Hãy bấm nút của một nhóm hồ sơ đang vướng.",
@@ -195,9 +196,10 @@ export const deskMessages = defineMessages({
         next:
           left === 0
             ? "Reminders go out at once; reassigned work is announced in the daily email."
-            : `${left} ${left === 1 ? "was" : "were"} skipped: the action does not apply, the nomination has just changed, there is nobody to remind, or its holder was already reminded today.`,
+            : `${left} ${left === 1 ? "was" : "were"} skipped: the action does not apply, the nomination has just changed, there is nobody to remind, its reminders are used up, or its holder was already reminded today.`,
       }),
       unheld: nominationMessages.en.said.unheld,
+      enough: nominationMessages.en.said.enough,
       none: {
         title: "Nothing was selected",
         next: "Use the button of a group of stalled nominations.",

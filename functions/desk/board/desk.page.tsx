@@ -31,6 +31,7 @@ export const deskNotices = [
   "several",
   "none",
   "unheld",
+  "enough",
 ] as const;
 /** A notice shown on the desk's list after an action. */
 export type DeskNotice = (typeof deskNotices)[number];

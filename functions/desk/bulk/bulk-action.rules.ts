@@ -36,12 +36,13 @@ export const selectionValue = ({ nomination }: Pick<SelectedNomination, "nominat
 /** Returns whether a bulk action applies to a selected nomination. */
 export const canApplyBulkAction = (
   act: BulkAction,
-  { nomination, stage, stall, holder, allRecused }: SelectedNomination,
+  { nomination, stage, stall, holder, allRecused, hasNoReminderLeft }: SelectedNomination,
   sessions: readonly SessionScope[],
 ): boolean => {
   if (act === "run") return stall?.kind === "adrift";
   if (!stage || stage.answer) return false;
   if (act === "reassign") return canReassignStage(nomination);
+  if (hasNoReminderLeft) return false;
   return holder.people.length > 0 && !allRecused && canRemindHolder(nomination, sessions);
 };
 

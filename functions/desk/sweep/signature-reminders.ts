@@ -1,11 +1,10 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { countDueReminders, signatureDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isWorkingHour } from "../../../schemas/values/working-days.ts";
 import { alignSignatureDeadline } from "../../decisions/align-signature-deadline.ts";
-import { buildSignatureRequestEmails } from "../../decisions/ask-signer.ts";
+import { buildSignatureReminders } from "../../decisions/ask-signer.ts";
 import { loadFrozenAwardees } from "../../decisions/listed-nominations.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -52,15 +51,5 @@ const remindOfSignature = async (deps: SignatureDeps, listed: Decision): Promise
       administrators.map(({ person }) => appointSignerMail(decision, person, deps.publicUrl)),
     );
   }
-  const [mails, earlier] = await Promise.all([
-    buildSignatureRequestEmails(deps)(decision, true, `r${number}`),
-    deps.mailRecords.listBySubject(decision.id),
-  ]);
-  // The request itself is the first email. The desk's own reminders count too.
-  return sendNewMails(
-    deps,
-    mails.filter(
-      ({ to }) => earlier.filter(({ personId }) => personId === to.personId).length <= maxReminders,
-    ),
-  );
+  return sendNewMails(deps, await buildSignatureReminders(deps)(decision, `r${number}`));
 };

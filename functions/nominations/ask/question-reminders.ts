@@ -1,3 +1,6 @@
+import { maxReminders, waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
@@ -8,14 +11,27 @@ import { findUnansweredQuestions } from "./offices.rules.ts";
 
 /**
  * Builds reminder emails for the questions asked during a stage that are still unanswered, once per
- * `occasion`. An office's address is read from its link, the only place where it is stored.
+ * `occasion` and within the limit. An office's address is read from its link, the only place where it is stored.
  */
 export const buildQuestionReminders =
   (deps: Omit<QuestionDeps, "mailer"> & Pick<Deps, "links">) =>
   async (nomination: Nomination, stage: StageRecord, occasion: string): Promise<Mail[]> => {
     const { id } = nomination;
     const events = await deps.nominations.listEvents(id);
-    const { offices, questions } = findUnansweredQuestions(events, stage, deps.clock.now());
+    const now = deps.clock.now();
+    const unanswered = findUnansweredQuestions(events, stage, now);
+    const countRemindersSince = (askedAt: Instant): number => {
+      const days = events.flatMap(({ kind, at }) =>
+        kind === "reminded" && at >= askedAt ? [toLocalDate(at)] : [],
+      );
+      return new Set(days.filter((day) => day < toLocalDate(now))).size;
+    };
+    const offices = unanswered.offices.filter(
+      ({ at }) => countRemindersSince(at) + waitPolicies.office.remindOn.length < maxReminders,
+    );
+    const questions = unanswered.questions.filter(
+      ({ at }) => countRemindersSince(at) < maxReminders,
+    );
     const links = offices.length === 0 ? [] : await deps.links.listUnrevoked(id, "office");
     // The link for the latest question opens all of them.
     const [last] = questions.slice(-1);

@@ -1,6 +1,7 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
+import { hasNoReminderLeft } from "../../../schemas/rules/deadline.rules.ts";
 import type { Stall } from "../../../schemas/stage.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import type { SessionScope } from "../waiting/waiting.rules.ts";
@@ -47,11 +48,14 @@ export const listHelpActions = (facts: HelpFacts): readonly HelpAction[] => {
   const { nomination } = facts;
   const reassign = `/desk/nominations/${nomination.id}/reassign`;
   if (isFrozen(nomination) && facts.stall?.kind !== "adrift") return [];
-  return [
+  const actions: HelpAction[] = [
     ...listRemedies(facts),
     ...listNextSteps(facts),
     ...(canReassignStage(nomination) ? [{ name: "reassign", href: reassign } as const] : []),
   ];
+  const others = actions.filter(({ name }) => name !== "remind");
+  const isUsedUp = others.length < actions.length && hasNoReminderLeft(nomination, facts.now);
+  return isUsedUp ? [...others, { name: "phone" }] : actions;
 };
 
 /** Lists the actions that remove the cause of a stall. */

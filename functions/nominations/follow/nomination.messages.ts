@@ -1,3 +1,4 @@
+import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
@@ -98,6 +99,10 @@ export const nominationMessages = defineMessages({
         title: "Chưa gửi thư nhắc cho ai",
         next: "Không có ai đang giữ mà xử lý được hồ sơ này. Hãy ghi người phụ trách hoặc chuyển nơi khác.",
       },
+      enough: {
+        title: `Không gửi thêm: việc này đã hết ${maxReminders} lượt nhắc`,
+        next: "Tính cả thư nhắc tự động. Xin gọi điện cho người đang giữ hồ sơ.",
+      },
       reminded: { title: "Đã gửi thư nhắc", next: "Thư mới thay cho thư trước." },
       changed: {
         title: "Thao tác vừa rồi không có tác dụng",
@@ -195,6 +200,10 @@ export const nominationMessages = defineMessages({
       confirmed: {
         title: "The report and letter are in the dossier",
         next: "If the text is changed later, they have to be confirmed again.",
+      },
+      enough: {
+        title: `No reminder was sent: all ${maxReminders} are used up`,
+        next: "Automatic reminders count too. Please phone the holder.",
       },
       unheld: {
         title: "No reminder was sent",

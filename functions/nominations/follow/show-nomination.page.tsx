@@ -34,7 +34,11 @@ export const ShowNominationPage = (view: NominationView) => {
     <Layout pageContext={pageContext} title={nomination.nominee.name} width="board">
       {notice && (
         <Notice
-          kind={["sealed", "changed", "nobody", "unheld"].includes(notice) ? "warning" : "done"}
+          kind={
+            ["sealed", "changed", "nobody", "unheld", "enough"].includes(notice)
+              ? "warning"
+              : "done"
+          }
           title={noticeMessages[notice].title}
         >
           <p>{noticeMessages[notice].next}</p>

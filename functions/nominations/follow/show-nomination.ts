@@ -71,6 +71,7 @@ const noticeCodes: readonly NominationNotice[] = [
   "sealed",
   "reminded",
   "unheld",
+  "enough",
   "changed",
   "frozen",
   "unfrozen",

@@ -72,6 +72,7 @@ export type NominationNotice =
   | "sealed"
   | "reminded"
   | "unheld"
+  | "enough"
   | "changed"
   | "frozen"
   | "unfrozen"

@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-it("reminds the chairman once a day, and again after the email bounces", async () => {
+it("reminds the chairman once a day up to the limit, and again after the email bounces", async () => {
   const { id } = await deps.draft([await deps.nominate()]);
   const pressRemind = async () => {
     const form = new URLSearchParams({ form: String((await deps.getDecision(id)).version) });
@@ -33,4 +33,9 @@ it("reminds the chairman once a day, and again after the email bounces", async (
   expect([await pressRemind(), mails().length]).toEqual(["reminded", 2]);
   deps.setNow("2022-11-11T03:00:00.000Z");
   expect([await pressRemind(), mails().length]).toEqual(["reminded", 3]);
+  // The bounced one does not count.
+  deps.setNow("2022-11-14T03:00:00.000Z");
+  expect([await pressRemind(), mails().length]).toEqual(["reminded", 4]);
+  deps.setNow("2022-11-15T03:00:00.000Z");
+  expect([await pressRemind(), mails().length]).toEqual(["enough", 4]);
 });

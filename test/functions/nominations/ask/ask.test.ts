@@ -82,6 +82,16 @@ describe("a question to the unit", () => {
     expect(questionMails()).toHaveLength(2);
   });
 
+  it("to an office is resent twice at most, because its third reminder is automatic", async () => {
+    const email = "thue@kon-tum.example";
+    await ask({ whom: "office", office: "Chi cục Thuế", email, question, until: "2022-10-28" });
+    for (const day of [11, 12, 13]) {
+      deps.setNow(`2022-10-${day}T03:00:00.000Z`);
+      expect((await remindAll(deps)([await deps.nomination(1)], deskSeat)).count).toBe(1);
+    }
+    expect(deps.mails.filter(({ to }) => to.email === email)).toHaveLength(1 + 2);
+  });
+
   it("must not be empty, and can be asked only by reviewers and the desk", async () => {
     expect((await ask({ question: " " })).alerts.join()).toContain("Ghi câu hỏi");
     const askAs = (who: string) =>
