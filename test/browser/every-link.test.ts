@@ -66,7 +66,7 @@ const internalLinks = ({ html, links: shown, forms }: BrowserPage): string[] => 
   return [...shown.map(({ href }) => href), ...targets].flatMap((href) => {
     const { origin, pathname, search } = new URL(href);
     const isOurs = origin === url && !pathname.startsWith("/_local");
-    const isPage = shown.some((one) => one.href === href) || routeOf(pathname) !== notFoundRoute;
+    const isPage = shown.some((one) => one.href === href) || hasOwnPage(pathname);
     return isOurs && isPage ? [pathname + search] : [];
   });
 };
@@ -77,7 +77,14 @@ const kindOf = (path: string): string =>
 
 const notFoundRoute = "GET /{path+}";
 
-const routeOf = (path: string): string | undefined => {
-  const match = routes("GET", parsePathSegments(path.split("?")[0] ?? "") ?? []);
+/** False for a POST-only action, also when its path happens to fit the pattern of another page. */
+const hasOwnPage = (path: string): boolean => {
+  const [get, post] = [routeOf(path), routeOf(path, "POST")];
+  const patternOf = (route: string | undefined) => route?.split(" ")[1];
+  return get !== notFoundRoute && (post === undefined || patternOf(post) === patternOf(get));
+};
+
+const routeOf = (path: string, method = "GET"): string | undefined => {
+  const match = routes(method, parsePathSegments(path.split("?")[0] ?? "") ?? []);
   return match.found === "route" ? match.routeKey : undefined;
 };

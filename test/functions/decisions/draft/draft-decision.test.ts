@@ -51,7 +51,7 @@ describe("drafting a decision at the desk", () => {
     for (const nomination of [await deps.nominate(waiting), await deps.nominate(waiting)])
       await open(nomination);
     expect(dailyMails().map(({ to }) => to.personId)).toEqual(["desk"]);
-    expect(dailyMails()[0]?.text).toContain("https://suyton.example/decisions?season=dot-xuat");
+    expect(dailyMails()[0]?.text).toMatch(/có 1 việc[^]*https:\/\/suyton\.example\/\s/u);
   });
 
   it("lists waiting nominations by award and drafts once even if the form is resubmitted", async () => {
