@@ -47,7 +47,8 @@ const checkContentTypes = (xml: Buffer, mainType: string, budget: InspectionBudg
   throw new Refusal("unknown-type", other?.[1] ?? "zip");
 };
 
-const isXml = (name: string) => /\.(xml|rels)$/i.test(name);
+/** .NET libraries store the document's properties as `.psmdcp`. */
+const isXml = (name: string) => /\.(xml|rels|psmdcp)$/i.test(name);
 
 const checkEntry = async (entry: ZipEntry, budget: InspectionBudget): Promise<void> => {
   if (/vba(project|data)/i.test(entry.name)) throw new Refusal("macros");
@@ -90,12 +91,16 @@ const activeParts: Readonly<Record<string, string>> = {
   attachedToolbars: "attachedToolbars",
 };
 
-/** Addresses that a click hands to the browser or mail program, and the stubs that pasting leaves. */
-const safeHyperlink = /^(?:https?:|ftp:|mailto:|tel:|about:|#|javascript:(?:void\(0\))?;?$)/i;
+/** Addresses that a click hands to a browser, mail or chat program, some typed without a scheme. */
+const safeHyperlink =
+  /^(?:https?:|ftp:|mailto:|tel:|sms:|zalo:|#|javascript:(?:void\(0\))?;?$|(?:www\.|[\w.+-]+@)[\w.-]+\.com\/?$)/i;
+
+/** Addresses that pasting from a web page or an email leaves, and that Word cannot fetch. */
+const pastedStub = /^(?:about|blob|cid):/i;
 
 /**
  * Rejects relationships that execute something or fetch it from another host. Word leaves harmless
- * ones to its author's disk: the template, a pasted picture, the workbook of a pasted chart.
+ * ones to its author's disk: the template, a pasted picture, the workbook of a chart or mail merge.
  */
 const checkRelationships = (part: string, bytes: Buffer, budget: InspectionBudget) => {
   for (const tag of iterateXmlTags(bytes, budget)) {
@@ -114,8 +119,9 @@ const checkRelationships = (part: string, bytes: Buffer, budget: InspectionBudge
     if (activeLabel !== undefined && !isChartSource)
       throw new Refusal("active-content", activeLabel);
     if (type === "hyperlink" && safeHyperlink.test(target)) continue;
+    if (["hyperlink", "image"].includes(type) && pastedStub.test(target)) continue;
     const mayLeavePackage =
-      isChartSource || ["hyperlink", "image", "attachedTemplate"].includes(type);
+      isChartSource || ["hyperlink", "image", "attachedTemplate", "mailMergeSource"].includes(type);
     if (!isLocal || (external && !mayLeavePackage)) throw new Refusal("external-link", type);
   }
 };
@@ -154,12 +160,13 @@ const checkFields = (bytes: Buffer, budget: InspectionBudget) => {
   for (const { instruction } of openFields) rejectActiveField(instruction);
 };
 
-/** A picture pasted from the web. Without the switch `\d` it is stored in the file, not fetched. */
-const storedPicturePattern =
-  /^\s*INCLUDEPICTURE\s+"(?:https?:|[a-z]:)[^"]*"(?:\s+\\\*\s*\w+)*\s*$/i;
+/** A pasted picture. Without the switch `\d` it is stored in the file, not fetched. */
+const storedPicturePattern = /^\s*INCLUDEPICTURE\s+"([^"]+)"(?:\s+\\\*\s*\w+)*\s*$/i;
 
 const rejectActiveField = (instruction: string) => {
-  if (storedPicturePattern.test(instruction)) return;
+  const source = storedPicturePattern.exec(instruction)?.[1];
+  if (source && (/^https?:/i.test(source) || pastedStub.test(source) || isLocalPath(source)))
+    return;
   const fieldName = activeFieldPattern.exec(instruction)?.[1];
   if (fieldName !== undefined) throw new Refusal("active-content", fieldName.toUpperCase());
 };

@@ -34,6 +34,12 @@ const activeNames = new Set([
 
 const activeSubtypes = new Set(["3D", "Screen"]);
 
+/** The keys under which a name says what an object is or does. */
+const kindKeys = new Set(["S", "Subtype", "Type"]);
+
+/** Dictionaries whose keys the author chooses: a glyph or a font may be called `AA` or `EF`. */
+const namingKeys = new Set(["CharProcs", "Font", "XObject"]);
+
 const isRiskyLink = (link: string): boolean =>
   /^\s*(javascript|vbscript|data):/i.test(link) ||
   (/^\s*(file:|\\\\)/i.test(link) && (!isLocalPath(link) || isProgram(link)));
@@ -73,7 +79,9 @@ const collectActiveContent = (value: PdfValue, checks: ActionChecks, found: Set<
     if (key === "Subtype" && inner.kind === "name" && activeSubtypes.has(inner.text))
       found.add(inner.text);
     if (key === "URI" && inner.kind === "string" && isRiskyLink(inner.text)) found.add("URI");
-    collectActiveContent(inner, checks, found);
+    if (inner.kind === "dictionary" && namingKeys.has(key))
+      for (const [, named] of inner.entries) collectActiveContent(named, checks, found);
+    else if (inner.kind !== "name" || kindKeys.has(key)) collectActiveContent(inner, checks, found);
   }
 };
 

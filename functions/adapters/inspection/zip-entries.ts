@@ -14,6 +14,9 @@ export type ZipEntry = {
 const maxEntries = 3000;
 const zipError = () => new Refusal("damaged", "zip");
 
+/** Web servers and mail programs leave zeros or line ends after a download. */
+const isPadding = (byte: number): boolean => byte <= 0x20;
+
 /**
  * Reads and validates a ZIP's central directory. The archive must span the whole file, its entries
  * must be contiguous without overlap, and no name may allow path traversal.
@@ -22,7 +25,9 @@ export const readZipEntries = (bytes: Buffer, budget: InspectionBudget): readonl
   const end = bytes.lastIndexOf("PK\x05\x06", bytes.length - 22, "latin1");
   if (end < 0) throw zipError();
   const commentBytes = bytes.readUInt16LE(end + 20);
-  if (end + 22 + commentBytes !== bytes.length) throw new Refusal("polyglot", "trailing-data");
+  const archiveEnd = end + 22 + commentBytes;
+  if (archiveEnd > bytes.length || !bytes.subarray(archiveEnd).every(isPadding))
+    throw new Refusal("polyglot", "trailing-data");
   const count = bytes.readUInt16LE(end + 10);
   const directory = bytes.readUInt32LE(end + 16);
   if (count > maxEntries || directory === 0xff_ff_ff_ff)

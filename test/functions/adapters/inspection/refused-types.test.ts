@@ -98,7 +98,7 @@ describe("rejects a polyglot file", () => {
     ],
     [
       "a Word file before a long tail",
-      Buffer.concat([makeZip(wordParts()), Buffer.alloc(2000)]),
+      Buffer.concat([makeZip(wordParts()), Buffer.alloc(2000, "x")]),
       refused("polyglot", "trailing-data"),
     ],
   ])("%s", async (_what, bytes, expected) => {

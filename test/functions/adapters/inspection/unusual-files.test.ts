@@ -9,6 +9,7 @@ import {
   relationshipsEntry,
   type ZipEntry,
   wordDocumentXml,
+  wordMainType,
   wordParts,
 } from "./make-zip.ts";
 
@@ -138,6 +139,35 @@ describe("accepts an unusual but harmless file unchanged", () => {
       withField('INCLUDEPICTURE "https://a.example/p.jpg" \\* MERGEFORMATINET '),
       "docx",
     ],
+    ...["cid:image001.png@01D", "/var/folders/page1image1"].map(
+      (source): [string, Buffer, string] => [
+        `a Word file with a picture pasted from ${source}`,
+        withField(`INCLUDEPICTURE "${source}"`),
+        "docx",
+      ],
+    ),
+    ["a Word file with a picture of an email", withLink("image", "cid:image001.png"), "docx"],
+    ["a Word file with a bare web address", withLink("hyperlink", "www.htx.example.com"), "docx"],
+    ["a Word file with a link to a chat", withLink("hyperlink", "zalo://htx"), "docx"],
+    ["a mail merge", withLink("mailMergeSource", "file:///D:/danh-sach.xlsx"), "docx"],
+    ["a Word file with a line end after it", join(makeZip(wordParts()), "\r\n\0\0"), "docx"],
+    [
+      "a Word file written by .NET",
+      makeZip(
+        wordParts(
+          [{ name: "a.psmdcp", data: "<a/>" }],
+          wordMainType,
+          '<Default Extension="psmdcp" ContentType="application/core-properties+xml"/>',
+        ),
+      ),
+      "docx",
+    ],
+    ["a PDF with a note whose icon is Sound", withAnnotation("/Subtype /Text /Name /Sound"), "pdf"],
+    [
+      "a PDF with glyphs called AA and EF",
+      makePdf({ 4: "<< /Subtype /Type3 /CharProcs << /AA 3 0 R /EF 3 0 R >> >>" }),
+      "pdf",
+    ],
     ["a Word file with an embedded sheet's field", withField("EMBED Excel.Sheet.12"), "docx"],
   ])("%s", async (_what, bytes, type) => {
     const sha256 = createHash("sha256").update(bytes).digest("hex");
@@ -170,6 +200,21 @@ describe("still rejects an unusual file", () => {
       "for a link in the chart's workbook",
       withChart({ name: "xl/externalLinks/a.xml", data: "<a/>" }),
       "external-link",
+    ],
+    [
+      "for a mail merge from another host",
+      withLink("mailMergeSource", "file://host/a.xlsx"),
+      "external-link",
+    ],
+    [
+      "for a picture field on another host",
+      withField('INCLUDEPICTURE "//host/a.png"'),
+      "active-content",
+    ],
+    [
+      "for a script among the fonts",
+      withCatalog("/Font << /F1 << /S /JavaScript >> >>"),
+      "active-content",
     ],
     ["when the WebP picture is truncated", webp.subarray(0, -4), "damaged"],
     ["when the photo is truncated", heic.subarray(0, -9), "damaged"],
