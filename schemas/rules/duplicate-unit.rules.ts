@@ -19,8 +19,9 @@ export const findDuplicateUnit = <Unit extends UnitIdentity & Pick<Organisation,
 
 /**
  * Returns whether a text looks like a registration number: letters, digits and separators, with at
- * least three consecutive digits.
+ * least three consecutive digits. A spreadsheet's rounded "5.9E09" is not one.
  */
 export const isRegistrationNumber = (text: string): boolean =>
   /^[\p{L}\d][\p{L}\d .:/\p{Pd}]{2,29}$/u.test(text) &&
+  !/^\d\.\d+e\d+$/iu.test(text) &&
   /\d{3}/u.test(text.replace(/[^\p{L}\d]/gu, ""));

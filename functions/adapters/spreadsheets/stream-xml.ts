@@ -81,7 +81,7 @@ export const isTrue = (value: string | undefined): boolean => value === "1" || v
  */
 export const copyCellText = (text: string): string =>
   Buffer.from(
-    text.replaceAll(/_x([\dA-F]{4})_/gu, (_, code: string) =>
+    text.replaceAll(/_x([\dA-Fa-f]{4})_/gu, (_, code: string) =>
       String.fromCharCode(Number.parseInt(code, 16)),
     ),
   ).toString();

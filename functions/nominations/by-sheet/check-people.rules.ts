@@ -36,6 +36,7 @@ export type PeopleListTarget = {
 export type PersonProblem =
   | DetailError
   | NominationObstacle
+  | { readonly kind: "not-a-name" }
   | { readonly kind: "position-missing" }
   | { readonly kind: "achievements-missing" }
   | { readonly kind: "merit-too-long"; readonly length: number }
@@ -96,8 +97,12 @@ const personKey = ({ nomineeName, position }: PersonIdentity) =>
 
 type CellProblem = readonly [column: PeopleColumn, problem: PersonProblem];
 
+/** No letter at all, a row number before the name, or a placeholder. */
+const notAName = /^\P{L}+$|^\d|^n\/a$/iu;
+
 const textProblems = ({ person, errors }: PeopleSheetRow): CellProblem[] => [
   ...errors.map((error) => [error.field, error] as const),
+  ...(notAName.test(person.nomineeName) ? [["nomineeName", { kind: "not-a-name" }] as const] : []),
   ...(person.position === "" ? [["position", { kind: "position-missing" }] as const] : []),
   ...(person.achievements === ""
     ? [["achievements", { kind: "achievements-missing" }] as const]

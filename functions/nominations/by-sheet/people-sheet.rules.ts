@@ -27,7 +27,14 @@ export const peopleTable: TableSpec<PeopleColumn> = {
   headings: {
     nomineeName: {
       title: heads.nomineeName,
-      aliases: ["Họ và tên cá nhân", "Tên cá nhân", "Họ, chữ đệm và tên"],
+      aliases: [
+        "Họ và tên cá nhân",
+        "Tên cá nhân",
+        "Họ, chữ đệm và tên",
+        "Họ và tên người được đề nghị",
+        "Họ và tên cá nhân được đề nghị",
+        "Người được đề nghị",
+      ],
       first: [
         "Họ",
         "Họ đệm",
@@ -51,7 +58,14 @@ export const peopleTable: TableSpec<PeopleColumn> = {
     },
     achievements: {
       title: heads.achievements,
-      aliases: ["Thành tích", "Thành tích đạt được", "Thành tích nổi bật", "Thành tích tóm tắt"],
+      aliases: [
+        "Thành tích",
+        "Thành tích đạt được",
+        "Thành tích nổi bật",
+        "Thành tích tóm tắt",
+        "Tóm tắt thành tích đạt được",
+        "Tóm tắt thành tích nổi bật",
+      ],
       separator: "\n",
     },
     earlierAwards: {

@@ -27,6 +27,11 @@ export const spreadsheetMessages = defineMessages({
     twice: (title: string, at: string) =>
       `Có nhiều cột cùng là “${title}”: các ô ${at}. Giữ một cột, xóa hoặc đổi tên cột còn lại`,
     faults: {
+      ditto: "Ghi lại đầy đủ nội dung thay cho “như trên”, vì mỗi hàng được dùng riêng",
+      "other-name":
+        "Tên này không có trong họ và tên ở cùng hàng. Ghi đủ họ và tên, hoặc sửa ô này",
+      "other-order":
+        "Bảng bên dưới xếp cột khác bảng đầu. Xếp các cột giống nhau, hoặc gửi thành tệp riêng",
       error: "Ô này báo lỗi của Excel. Sửa công thức, gõ thẳng giá trị, hoặc xóa ô",
       uncalculated:
         "Ô này có công thức nhưng chưa có kết quả. Mở tệp bằng Excel, bật “Enable Editing”, rồi lưu lại",
@@ -79,6 +84,11 @@ export const spreadsheetMessages = defineMessages({
     twice: (title, at) =>
       `Several columns are “${title}”: cells ${at}. Keep one, and remove or rename the others`,
     faults: {
+      ditto: "Write the text out instead of “ditto”, because each row is used on its own",
+      "other-name":
+        "This given name is not part of the full name in its row. Complete the name or correct this cell",
+      "other-order":
+        "The table below orders its columns differently. Use the first table’s order, or send it as another file",
       error:
         "This cell shows an Excel error. Correct the formula, type the value, or clear the cell",
       uncalculated:

@@ -3,6 +3,7 @@ import { Line } from "../../../schemas/primitives.ts";
 import type { Criterion } from "../../../schemas/scale.ts";
 import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import { slugify } from "../../../schemas/values/normalise-text.ts";
+import { isPrintable } from "../../../schemas/values/printable.ts";
 import type { SheetDataRow, TableSpec } from "../../platform/pure/tables/rows-by-header.ts";
 import { scaleSheetText } from "./scale.messages.ts";
 
@@ -36,7 +37,7 @@ export const scaleTable: TableSpec<ScaleColumn> = {
 type InvalidCell = {
   readonly cell: string;
   readonly found: string;
-  readonly problem: "long" | "most" | "name" | "source" | "twice" | "unit";
+  readonly problem: "long" | "most" | "name" | "source" | "twice" | "unit" | "unprintable";
 };
 
 /**
@@ -74,6 +75,7 @@ export const parseScaleSheet = (rows: readonly SheetDataRow<ScaleColumn>[]): Sca
     return [
       ...(id === "" ? [cellError("name", "name")] : []),
       ...(id !== "" && ids.indexOf(id) < index ? [cellError("name", "twice")] : []),
+      ...(isPrintable(row.name) ? [] : [cellError("name", "unprintable")]),
       ...(row.unit === "" ? [cellError("unit", "unit")] : []),
       ...(row.source === "" ? [cellError("source", "source")] : []),
       ...(isValidMaxPoints(row.most) ? [] : [cellError("most", "most")]),

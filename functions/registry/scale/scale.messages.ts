@@ -69,6 +69,8 @@ export const scaleMessages = defineMessages({
       `Điểm tối đa của các tiêu chí cộng lại là ${sum}; cần đúng ${totalPoints}. Sửa cột “Điểm tối đa” rồi gửi lại`,
     wrong: {
       name: "Ghi tên tiêu chí. Ví dụ: Thành lập mới hợp tác xã",
+      unprintable:
+        "Báo cáo không in được một ký tự trong tên này, như hình biểu tượng; bỏ ký tự đó",
       twice: "Một tiêu chí ở trên đã có tên này; đổi tên hoặc xóa một hàng",
       unit: "Ghi đơn vị tính, để ai cũng đếm được như nhau. Ví dụ: hợp tác xã, triệu đồng, %",
       source:
@@ -114,6 +116,7 @@ export const scaleMessages = defineMessages({
       `The maximum points of all criteria add up to ${sum}, but must be exactly ${totalPoints}. Correct the column “Điểm tối đa” and upload the sheet again`,
     wrong: {
       name: "Name the criterion. For example: new cooperatives founded",
+      unprintable: "Reports cannot print a character in this name, such as an emoji; remove it",
       twice: "A criterion above has this name; rename it or remove a row",
       unit: "Enter the unit of measure, so that everyone counts the same way. For example: cooperatives, million đồng, %",
       source:

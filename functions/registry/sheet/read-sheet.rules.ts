@@ -65,7 +65,8 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
       id: read("id"),
       kind: read("kind"),
       name: read("name"),
-      number: read("number"),
+      // Exports keep a leading zero with an apostrophe, or write a whole number as "123.0".
+      number: read("number").replaceAll(/^'|(?<=^\d+)[.,]00?$/gu, ""),
       province: read("province"),
       place: read("place"),
       until: readStoredDay(cell("until")) ?? read("until"),
@@ -75,6 +76,8 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
     };
   });
 
+const dateParts = /\d+|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec/giu;
+
 /** Day zero of spreadsheet date serial numbers. */
 const spreadsheetEpochMs = Date.UTC(1899, 11, 30);
 
@@ -83,9 +86,11 @@ const spreadsheetEpochMs = Date.UTC(1899, 11, 30);
  * 2173 is a date that lost its format; a smaller one may be a year.
  */
 const readStoredDay = (cell: TableCell | undefined): string | undefined => {
-  // A cell that shows only "12/2026" names no day.
+  // A cell that shows only "12/2026" or "tháng 12 năm 2026" names no day.
   if (typeof cell === "object")
-    return cell.kind === "date" && cell.text.split(/[\s/.,-]+/u).length > 2 ? cell.day : undefined;
+    return cell.kind === "date" && (cell.text.match(dateParts) ?? []).length > 2
+      ? cell.day
+      : undefined;
   return typeof cell === "number" && cell >= 20_000 && cell < 100_000
     ? new Date(spreadsheetEpochMs + Math.floor(cell) * 86_400_000).toISOString().slice(0, 10)
     : undefined;

@@ -49,12 +49,10 @@ export const buildLookups = (
   { units, kinds, provinces }: RegistrySnapshot,
 ) => ({
   parseKind: memoise((text) =>
-    editableOrganisationKinds.find(
-      (kind) => normaliseForSearch(kinds[kind]) === normaliseForSearch(text),
-    ),
+    editableOrganisationKinds.find((kind) => normaliseKind(kinds[kind]) === normaliseKind(text)),
   ),
   parseProvince: memoise((text) =>
-    provinces.find((province) => normaliseForSearch(province) === normaliseProvince(text)),
+    provinces.find((province) => normaliseProvince(province) === normaliseProvince(text)),
   ),
   byId: new Map(units.map((unit) => [unit.organisation.id, unit])),
   byName: new Map(
@@ -81,5 +79,15 @@ export const buildLookups = (
   numbersSeen: new Set<string>(),
 });
 
-const normaliseProvince = (text: string) =>
-  normaliseForSearch(text).replace(/^(tinh|thanh pho|tp\.?) (?=\S)/u, "");
+const normaliseKind = (text: string): string =>
+  normaliseUnitName(text)
+    .replace("lien hiep", "lh")
+    .replace(/^quy (?:tin dung(?: nhan dan)?|tdnd)$/u, "qtdnd")
+    .replaceAll(" ", "");
+
+/** Ignores the rank, spaces and punctuation: "TP.HCM" is "Thành phố Hồ Chí Minh". */
+const normaliseProvince = (text: string): string =>
+  normaliseForSearch(text)
+    .replace(/^(?:tinh |thanh pho |t\.?p)/u, "")
+    .replaceAll(/[^a-z\d]/gu, "")
+    .replace(/^hcm$/u, "hochiminh");

@@ -18,8 +18,19 @@ export const cellText = (cell: TableCell | undefined): string => {
 export const isFilled = (cell: TableCell | undefined): boolean =>
   typeof cell === "object" || cellText(cell) !== "";
 
-/** Why a cell has no usable value. `shifted`: its row has more cells than the header. */
-export type CellFault = "error" | "garbled" | "shifted" | "uncalculated";
+/**
+ * Why a cell has no usable value. `ditto`: it only points to the row above. `other-name`: it is not
+ * part of the full name beside it. `other-order`: its row heads a second table with other columns.
+ * `shifted`: its row has more cells than the header.
+ */
+export type CellFault =
+  | "ditto"
+  | "error"
+  | "garbled"
+  | "other-name"
+  | "other-order"
+  | "shifted"
+  | "uncalculated";
 
 const errorValue =
   /^(?:#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC|FIELD|BLOCKED|CONNECT|BUSY|UNKNOWN|ERROR)!|GETTING_DATA)|#{3,}|Err:\d{3})$/u;
@@ -30,10 +41,13 @@ const garbledText = /\uFFFD|á[º»][^\s\w]|Ä‘|Æ°/u;
 /** Excel's plain "CSV" format writes a question mark for each letter that it cannot store. */
 export const hasLostAccents = (text: string): boolean => /\p{L}\?+\p{L}|\p{L}\? \p{L}/u.test(text);
 
+const dittoMark = /^[-–( ]*(?:n[./]?t|như trên|nhu tren|["“”〃]|'')[-–). ]*$/iu;
+
 /** Finds what makes a cell unusable, if anything. */
 export const findCellFault = (cell: TableCell | undefined): CellFault | undefined => {
   if (typeof cell === "object" && cell.kind === "uncalculated") return "uncalculated";
   if (typeof cell !== "string") return undefined;
   if (errorValue.test(cell.trim())) return "error";
+  if (dittoMark.test(cell)) return "ditto";
   return garbledText.test(cell) ? "garbled" : undefined;
 };

@@ -1,5 +1,8 @@
-import { cellText, isFilled } from "./cells.ts";
-import type { Header, HeaderSpec } from "./find-header.ts";
+import type { TableCell } from "../../../../schemas/documents/table.ts";
+import { normaliseForMatch } from "../../../../schemas/values/normalise-text.ts";
+import { cellText, columnName, isFilled } from "./cells.ts";
+import type { FaultyCell } from "./faulty-cells.ts";
+import { createMatcher, type Header, type HeaderSpec } from "./find-header.ts";
 import type { ResolvedRow } from "./merged-rows.ts";
 
 /** A table's kind, header and hidden columns. */
@@ -9,32 +12,57 @@ export type Layout<Column extends string> = {
   readonly isHidden: (index: number) => boolean;
 };
 
+/** An unlabelled column of sexes or ticks is not part of a name, although "Nam" is a given name. */
+const holdsNameParts = (texts: readonly string[], records: number): boolean =>
+  texts.length > records / 2 &&
+  texts.every((text) => text.length < 25 && !/\d|^(?:nữ|x)$/iu.test(text)) &&
+  (texts.length === 1 || !texts.every((text) => /^nam$/iu.test(text)));
+
 /**
- * Returns the sheet columns of a record's name. A CSV file loses the merge of "Họ và tên" over two
- * columns, which leaves the given names without a heading. A column that only repeats the end of
- * the name is there for sorting.
+ * Returns the sheet columns of a record's name. A CSV file loses the merge of "Họ và tên" over
+ * several columns, which leaves the given names without a heading. A column that mostly repeats a
+ * word of the name is there for sorting, and a row where it does not is a fault.
  */
 export const findNameParts = <Column extends string>(
   records: readonly ResolvedRow[],
   { spec, header, isHidden }: Layout<Column>,
-): readonly number[] => {
-  const parts = header.indexes.get(spec.key) ?? [];
-  if (!spec.headings[spec.key].last) return parts;
+): { readonly parts: readonly number[]; readonly faults: readonly FaultyCell[] } => {
+  const parts = [...(header.indexes.get(spec.key) ?? [])];
+  if (!spec.headings[spec.key].last) return { parts, faults: [] };
   const [first = 0] = parts;
-  const textsAt = (index: number): string[] => records.map(({ cells }) => cellText(cells[index]));
-  const isUnlabelled = parts.length === 1 && !header.labels[first + 1] && !isHidden(first + 1);
-  const next = isUnlabelled ? textsAt(first + 1).filter((text) => text !== "") : [];
-  const holdsGivenNames =
-    next.length > records.length / 2 &&
-    next.every((text) => text.length < 25 && !/\d|^(?:nữ|x)$/iu.test(text));
-  const all = holdsGivenNames ? [first, first + 1] : parts;
-  if (all.length !== 2) return all;
-  const [names = [], endings = []] = all.map(textsAt);
-  const repeatsEnding = names.every(
-    (name, row) => !endings[row] || name.endsWith(` ${endings[row]}`),
-  );
-  return repeatsEnding ? [first] : all;
+  const filledAt = (index: number) => records.filter(({ cells }) => cellText(cells[index]) !== "");
+  const continuesName = (index: number): boolean =>
+    !header.labels[index] &&
+    !isHidden(index) &&
+    holdsNameParts(
+      filledAt(index).map(({ cells }) => cellText(cells[index])),
+      records.length,
+    );
+  // Only a bare family name leaves room for two more parts.
+  const maxParts = records.some(({ cells }) => cellText(cells[first]).includes(" ")) ? 2 : 3;
+  if (parts.length === 1)
+    for (let index = first + 1; parts.length < maxParts && continuesName(index); index += 1)
+      parts.push(index);
+  const [, second] = parts;
+  if (second === undefined || parts.length > 2) return { parts, faults: [] };
+  const filled = filledAt(second);
+  // "Lê Thị Thanh" and "Thanh" may be one name, unless the headings or other rows say otherwise.
+  const roleAt = (index: number) => createMatcher(spec)(header.labels[index] ?? "")?.role;
+  if (roleAt(first) === "first" || (filled.length === 1 && roleAt(second) !== "last"))
+    return { parts, faults: [] };
+  const others = filled.filter(({ cells }) => !containsWords(cells[first], cells[second]));
+  if (others.length > 0 && others.length >= filled.length / 2) return { parts, faults: [] };
+  const faults = others.map(({ number, cells }): FaultyCell => ({
+    cell: `${columnName(second)}${number}`,
+    found: cellText(cells[second]),
+    fault: "other-name",
+  }));
+  return { parts: [first], faults };
 };
+
+/** Looks after the first word only: in "Hà Thị" and "Hà", the family name is not the given name. */
+const containsWords = (name: TableCell | undefined, words: TableCell | undefined): boolean =>
+  `${normaliseForMatch(cellText(name))} `.includes(` ${normaliseForMatch(cellText(words))} `);
 
 /** Returns the sheet columns that hold values but are not read, except row numbering. */
 export const findUnreadColumns = <Column extends string>(

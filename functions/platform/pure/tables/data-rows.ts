@@ -14,13 +14,15 @@ export type RowShape = {
   readonly repeatsHeader: boolean;
 };
 
-const columnNumber = /^[([-]?(?:\d{1,2}|[A-Z])(?:=[\d+\-x*/ ]+)?[)\]]?$/u;
+const columnNumber = /^[([-]?(?:Cột |Column ?)?(?:\d{1,2}|[A-Z])(?:=[\d+\-x*/ ]+)?[)\]]?$/u;
 
 // These patterns match text without accents. The criterion "Tổng doanh thu" is not a total.
 const total =
   /^(?:(?:tong|cong|total)(?: cong| so)?(?: diem(?: toi da)?)?|(?:an dinh )?danh sach(?: nay| tren)?)(?: co| gom| gom co)?\s*(?:[:(=\d].*|[ivx]+)?$/u;
 const signature =
-  /^(?:nguoi lap(?: bieu| bang| danh sach)?:?|\(ky[ ,].*\)|ky ten.{0,20}|(?:tm|kt|tl)[./] ?(?:ban|hoi dong|chu tich|giam doc).{0,40})$/u;
+  /^(?:nguoi (?:lap|tong hop)(?: bieu| bang| danh sach)?:?|\((?:da )?ky(?:[ ,].*)?\)|ky ten.{0,20}|(?:tm|kt|tl)[./] ?(?:ban|hoi dong|chu tich|giam doc).{0,40})$/u;
+const signer =
+  /^(?:(?:pho |tong )?(?:giam doc|chu tich|chu nhiem)|ke toan|thu (?:truong|ky|quy)|truong (?:ban|phong)|ban kiem soat|kiem soat vien|lanh dao|dai dien|xac nhan|nguoi (?:duyet|kiem tra|de nghi))\b\D{0,30}$/u;
 const closing =
   /^(?:(?:[^,]{1,40}, ?)?ngay[ .…\d]+(?:thang[ .…\d]+nam|\/)[ ./…\d]*|(?:ghi chu|luu y|nguon|noi nhan|chu thich)(?: ?:.*)?|(?:xac nhan cua|thu truong|\*|# |\(\*).*|(?:pho )?(?:giam doc|chu tich)(?: hdqt| htx)?|ke toan(?: truong)?)$/u;
 
@@ -46,15 +48,23 @@ const isGroupHeading = ({ texts, details, isBanner }: RowShape): boolean => {
 const totalStart = /^(?:t[ổo]ng(?! công)|c[ộo]ng|total|[ấa]n |danh)/iu;
 
 const isTotal = ({ texts, details }: RowShape): boolean => {
-  if (details === "all") return false;
+  // A criterion such as "Tổng số" has a unit and a source; a total has only figures.
+  if (details === "all" && !texts.slice(1).every((text) => /^\d/u.test(text))) return false;
   const first = convertLegacyFont(texts[0] ?? "").normalize("NFC");
   if (totalStart.test(first)) return total.test(fold(first));
   return details === "none" && texts.every((text) => /^\d+$/u.test(text));
 };
 
-/** A signature block can fill every column. No record has a cell such as "Người lập biểu". */
+/**
+ * A signature block can fill every column. No record has a cell such as "Người lập biểu", or
+ * consists of job titles alone.
+ */
 const isSignature = ({ texts }: RowShape): boolean =>
-  texts.some((text) => /^\s*[(nkt]/iu.test(text) && text.length < 60 && signature.test(fold(text)));
+  texts.some(
+    (text) => /^\s*[(nkt]/iu.test(text) && text.length < 60 && signature.test(fold(text)),
+  ) ||
+  (texts.length > 1 &&
+    texts.every((text) => /^[bcđdgklnptx]/iu.test(text) && signer.test(fold(text))));
 
 const isClosing = ({ texts, details }: RowShape): boolean =>
   details !== "all" && closing.test(fold(texts[0]));

@@ -52,7 +52,8 @@ const headingKey = (text: string): string =>
     .replaceAll(/\([^()]*\)|\bva\b|[^a-z]/gu, " ")
     .replaceAll(" ", "");
 
-const createMatcher = <Column extends string>(spec: HeaderSpec<Column>): Matcher<Column> => {
+/** Creates the function that finds the column of a heading. */
+export const createMatcher = <Column extends string>(spec: HeaderSpec<Column>): Matcher<Column> => {
   const known = new Map<string, Match<Column>>();
   for (const role of roles.toReversed())
     for (const column of spec.columns)

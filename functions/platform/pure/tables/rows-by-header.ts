@@ -12,6 +12,7 @@ import { findRecords, type RowShape } from "./data-rows.ts";
 import { findHeader, type Header, type HeaderSpec, isHiddenColumn } from "./find-header.ts";
 import { type ResolvedRow, resolveMergedRows } from "./merged-rows.ts";
 import { explainHeader } from "./explain-header.ts";
+import { findRepeatedHeaders } from "./repeated-headers.ts";
 import { buildNote } from "./table-notes.ts";
 
 /** Describes a kind of table: people, cooperatives or a scoring scale. */
@@ -64,15 +65,15 @@ export const readRowsByHeader = <Column extends string>(
   const columns = [...header.indexes.values()];
   const body = resolveMergedRows(table, { headerEnd, columns, keyIndex });
   const isHidden = memoiseByIndex((index) => isHiddenColumn(table, index));
-  const shapes = body.map((row) => describeRow(row, { spec, header, isHidden }));
+  const layout = { spec, header, isHidden };
+  const repeated = findRepeatedHeaders(table, body, layout);
+  const shapes = body.map((row) => describeRow(row, layout, repeated.numbers.has(row.number)));
   const isRecord = findRecords(shapes);
   const records = body.filter((_, index) => isRecord[index]);
   if (records.length > spec.maxRows) return { outcome: "too-many", notes: [] };
 
-  const indexes = new Map(header.indexes).set(
-    spec.key,
-    findNameParts(records, { spec, header, isHidden }),
-  );
+  const name = findNameParts(records, layout);
+  const indexes = new Map(header.indexes).set(spec.key, name.parts);
   const converted: TableNote["examples"] = [];
   const rows = records.map((row) => toDataRow(row, { spec, indexes, converted }));
   const describeColumn = (index: number) => ({
@@ -103,6 +104,8 @@ export const readRowsByHeader = <Column extends string>(
     ...buildNote("legacy-font", converted),
   ];
   const cells = [
+    ...repeated.faults,
+    ...name.faults,
     ...(table.delimited ? findShiftedRows(records, header) : []),
     ...findFaultyCells(records, indexes, spec.key),
   ];
@@ -118,6 +121,7 @@ const memoiseByIndex = (compute: (index: number) => boolean) => {
 const describeRow = <Column extends string>(
   { cells, isBanner }: ResolvedRow,
   { spec, header, isHidden }: Layout<Column>,
+  isHeader: boolean,
 ): RowShape => {
   const hasValue = (column: Column): boolean =>
     header.indexes.get(column)?.some((index) => isFilled(cells[index])) ?? false;
@@ -133,7 +137,7 @@ const describeRow = <Column extends string>(
     hasValues: values.length > 0,
     details: details === 0 ? "none" : details === spec.details.length ? "all" : "some",
     isBanner,
-    repeatsHeader: header.rows.some(repeats),
+    repeatsHeader: isHeader || header.rows.some(repeats),
   };
 };
 
