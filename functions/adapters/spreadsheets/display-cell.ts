@@ -58,12 +58,14 @@ export const createCellFormatter = (
   if (/^(?:general|@|)$/iu.test(code) || code.length > maxFormatChars || !isValidFormat(code))
     return (value) => value;
   const isDate = isDateFormat(code);
+  // A format's fourth section applies to text, so ";;;" hides it.
+  const formatsText = code.includes("@") || code.split(";").length > 3;
   // In Excel a currency's locale, as in [$$-409], does not change the separators.
   const pattern = isDate ? code : code.replaceAll(/\[\$([^\]-]*)-[^\]]*\]/gu, '"$1"');
   const display = (value: number | string): string =>
     format(pattern, value, { locale: "vi", throws: false }).trim();
   return (value) => {
-    if (typeof value === "string") return code.includes("@") ? display(value) : value;
+    if (typeof value === "string") return formatsText ? display(value) : value;
     if (!isDate) return display(value);
     const serial = value + (uses1904Dates ? daysFrom1900To1904 : 0);
     if (serial < 0 || serial > lastSerialDay) return overflow;
