@@ -25,9 +25,12 @@ export type Mailer = {
   readonly sendSecret: (mail: Mail, secret: string) => Promise<boolean>;
   /**
    * Retries queued emails. `refresh` returns the current version of an email, or undefined to drop
-   * it. Returns how many left the queue.
+   * it. `only` selects one kind, queued before a given time. Returns how many left the queue.
    */
-  readonly retryPending: (refresh: (mail: Mail) => Promise<Mail | undefined>) => Promise<number>;
+  readonly retryPending: (
+    refresh: (mail: Mail) => Promise<Mail | undefined>,
+    only?: { readonly kind: Mail["kind"]; readonly queuedBefore: Instant },
+  ) => Promise<number>;
   /** Returns whether an email with this id has been sent or queued. */
   readonly has: (mailId: string) => Promise<boolean>;
 };

@@ -8,6 +8,8 @@ import { assertDataFolderWritable } from "./writable-folder.ts";
 /** A data folder locked by this host until it is released or the process ends. */
 type DataFolder = {
   readonly path: string;
+  /** Whether the previous owner died without releasing the folder. */
+  readonly wasAbandoned: boolean;
   /** Records the host's URL, which is shown to any other process that tries to lock the folder. */
   readonly announce: (url: string) => void;
   readonly release: () => void;
@@ -51,10 +53,12 @@ export const lockDataFolder = (folder: string): DataFolder => {
         throw error;
     }
   }
+  const wasAbandoned = existsSync(ownerFile);
   writeFileSync(ownerFile, `process ${process.pid}`);
 
   return {
     path,
+    wasAbandoned,
     announce: (url) => {
       writeFileSync(ownerFile, `process ${process.pid}, which answers at ${url}`);
     },

@@ -3,6 +3,7 @@ import type { Access } from "./access.ts";
 import type { VirtualClock } from "./clock.ts";
 import type { Mailbox } from "./emulators/mail/mailbox.ts";
 import type { ExternalCode } from "./functions/function-runner.ts";
+import type { GatewayLimits } from "./gateway/gateway.ts";
 import type { Figure } from "./monitoring/figures.ts";
 import type { Endpoints } from "./settings.ts";
 import type { ExecutionInfo } from "./states/states-service.ts";
@@ -26,6 +27,8 @@ export type HostOptions = {
   readonly code?: ExternalCode;
   /** The number of idle functions kept in memory. */
   readonly maxIdleFunctions?: number;
+  /** Replaces limits beyond which the gateway answers 503. */
+  readonly gatewayLimits?: GatewayLimits;
   /** Called with an error that the host cannot recover from, such as a full disk. */
   readonly onFatalError?: (error: unknown) => void;
 };

@@ -71,16 +71,17 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   const folderState = await prepareFolder(folder.path, access, env);
   const { clock, downtime } = openClockWithDowntimeLog(folder.path, clockStart);
   cleanup.defer(clock.stop);
-  const server =
-    port === 0
-      ? await withSavedPorts(folder.path)("gateway", openPublicServer)
-      : await openPublicServer(port);
+  // Closed after everything that writes to them.
+  const logs = cleanup.use(new DisposableStack());
+  const monitor = createHostMonitor(clock.now);
+  if (folder.wasAbandoned) monitor.onCrashFound();
+  const listen = (on: number) => openPublicServer(on, monitor.onConnectionDropped);
+  const server = await (port === 0 ? withSavedPorts(folder.path)("gateway", listen) : listen(port));
   cleanup.defer(server.close);
   folder.announce(server.url);
-  const monitor = createHostMonitor(clock.now);
   const log = (name: string) => {
     const file = openLogFile(join(folder.path, "logs", name), onFatalError);
-    cleanup.defer(file.flush);
+    logs.defer(file.close);
     return monitor.watchLog(file);
   };
 
@@ -183,7 +184,14 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   });
   server.serve(
     warnOfOtherHostName(
-      createGateway({ functions, invoke, clock, log: log("requests.jsonl"), handleHostPath }),
+      createGateway({
+        functions,
+        invoke,
+        clock,
+        log: log("requests.jsonl"),
+        handleHostPath,
+        limits: options.gatewayLimits,
+      }),
     ),
   );
   cleanup.defer(server.close);

@@ -6,6 +6,8 @@ export type LogFile = {
   readonly write: (line: Readonly<Record<string, unknown>>) => void;
   /** Writes the buffered lines. */
   readonly flush: () => void;
+  /** Flushes, and ignores later lines: the folder may be gone or belong to another host. */
+  readonly close: () => void;
 };
 
 const maxLogBytes = 8_000_000;
@@ -15,6 +17,7 @@ const flushDelayMs = 250;
 export const openLogFile = (path: string, onError: (error: unknown) => void): LogFile => {
   mkdirSync(dirname(path), { recursive: true });
   let buffered = "";
+  let isClosed = false;
   let timer: NodeJS.Timeout | undefined;
   let size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 
@@ -38,9 +41,14 @@ export const openLogFile = (path: string, onError: (error: unknown) => void): Lo
 
   return {
     write: (line) => {
+      if (isClosed) return;
       buffered += `${JSON.stringify(line)}\n`;
       timer ??= setTimeout(flush, flushDelayMs).unref();
     },
     flush,
+    close: () => {
+      flush();
+      isClosed = true;
+    },
   };
 };

@@ -1,4 +1,8 @@
-import { WatchOperationInput, WatchOperationOutput } from "../../schemas/runtime/operation.ts";
+import {
+  receiptGraceSeconds,
+  WatchOperationInput,
+  WatchOperationOutput,
+} from "../../schemas/runtime/operation.ts";
 import { commandLine } from "../installation.ts";
 import { readSendingState, writeSendingState } from "./backup/sending-state.ts";
 import type { VirtualClock } from "./clock.ts";
@@ -90,6 +94,10 @@ export const startOperationWatch = async (options: WatchOptions): Promise<Operat
   } else if (downtime.unreported().length > 0) {
     await check();
   }
+
+  // The previous host may have left receipts in the outbox. The next scheduled check could be too late.
+  if (storedState !== undefined)
+    clock.at(clock.now() + 2 * receiptGraceSeconds * 1000, () => isStopped || check());
 
   const tick = async () => {
     noteSleep();

@@ -2,6 +2,7 @@ import { availableParallelism, loadavg } from "node:os";
 import { measureBallots } from "./ballots.ts";
 import { measureBallotsOverHttp } from "./ballots-over-http.ts";
 import { measureBundles } from "./bundles.ts";
+import { measureBurst, measureBurstWithRestart } from "./burst.ts";
 import { isWithinTarget, type Figure } from "./figure.ts";
 import { measureHomePages } from "./home-pages.ts";
 import { measureHostStart } from "./host-start.ts";
@@ -19,6 +20,8 @@ const subjects = {
   season: measureSeason,
   ballots: measureBallots,
   ballotsOverHttp: measureBallotsOverHttp,
+  burst: measureBurst,
+  burstRestart: measureBurstWithRestart,
   papers: measurePdfs,
   uploads: measureUploadInspection,
   tables: measureTableReading,
@@ -66,4 +69,6 @@ const bench = async (): Promise<void> => {
 
 const loadNow = () => Number((loadavg()[0] ?? 0).toFixed(1));
 
+// Exits properly, so that the listeners for `exit` stop the spawned hosts.
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
 await bench();

@@ -1,5 +1,4 @@
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readGroupProcFiles } from "./process-group.ts";
 
 const ticksPerSecond = 100;
 
@@ -15,17 +14,11 @@ export const startGroupCpuTimer = (group: number): (() => number) => {
   };
 };
 
-const ticksIn = (group: number): ReadonlyMap<number, number> => {
-  const listed = execFileSync("ps", ["-A", "-o", "pgid=", "-o", "pid="], { encoding: "utf8" });
-  const lines = listed.split("\n").map((line) => line.trim().split(/\s+/).map(Number));
-  return new Map(
-    lines.flatMap(([pgid, pid = 0]) => (pgid === group ? [[pid, ticksOf(pid)] as const] : [])),
-  );
-};
+const ticksIn = (group: number): ReadonlyMap<number, number> =>
+  new Map([...readGroupProcFiles(group, "stat")].map(([pid, stat]) => [pid, ticksOf(stat)]));
 
 /** Returns user plus kernel ticks. The command name, in parentheses, may contain spaces. */
-const ticksOf = (pid: number): number => {
-  const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
+const ticksOf = (stat: string): number => {
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   return Number(fields[11]) + Number(fields[12]);
 };

@@ -29,12 +29,17 @@ export const spawnHost = async (dataDir: string, env: Readonly<Record<string, st
   const watching = setInterval(() => {
     peakMegabytes = Math.max(peakMegabytes, processGroupMegabytes(group));
   }, 250);
-  const stop = async () => {
+  const kill = () => {
     try {
       process.kill(-group, "SIGKILL");
     } catch {
       // The group has already exited.
     }
+  };
+  process.once("exit", kill);
+  const stop = async () => {
+    kill();
+    process.off("exit", kill);
     await exited;
   };
   for await (const line of createInterface(child.stdout)) {

@@ -139,6 +139,24 @@ describe("the mailer", () => {
     for (const { to } of late) expect(await deliveredSubjects(to.email)).toEqual(["Cần ý kiến"]);
   });
 
+  it("retries only the kind of email that is selected, and none that is still being sent", async () => {
+    const email = "kim@kon-tum.example";
+    const kind = "ballot-receipt" as const;
+    await sendDuringOutage(aMail("other-kind", { email }), {
+      ...aMail("receipt-1", { email, subject: "Biên nhận" }),
+      kind,
+    });
+    const retryBefore = (queuedBefore: string) =>
+      mailerAt(() => "2022-10-10T01:00:30.000Z").retryPending(keepUnchanged, {
+        kind,
+        queuedBefore,
+      });
+    expect(await retryBefore("2022-10-10T01:00:00.000Z")).toBe(0);
+    expect(await retryBefore("2022-10-10T01:00:15.000Z")).toBe(1);
+    expect(await deliveredSubjects(email)).toEqual(["Biên nhận"]);
+    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
+  });
+
   it("holds non-urgent emails for the daily digest", async () => {
     const to = { email: "an@kon-tum.example", personId: "an" };
     const results = ["one", "two"].map((name) => ({

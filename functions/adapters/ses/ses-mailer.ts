@@ -160,10 +160,10 @@ export const sesMailer = (
       return (await mapInBatches(mails, tryToDeliver, 5)).every(Boolean);
     },
 
-    retryPending: async (refresh) => {
+    retryPending: async (refresh, only) => {
       const { isHeld, liveSince = "" } = await operation.load();
       if (isHeld) return 0;
-      const cutoff = addSeconds(clock.now(), -sweepGraceSeconds);
+      const cutoff = only?.queuedBefore ?? addSeconds(clock.now(), -sweepGraceSeconds);
       const rows = await table.queryAll(z.unknown(), {
         index: "byDue",
         partition: indexPartitions.dueOf("MAILS"),
@@ -183,7 +183,9 @@ export const sesMailer = (
         await recordOutcome(mail, at, { state: current ? "bounced" : "dropped" });
         return true;
       };
-      const due = waiting.filter(({ at }) => at < cutoff || at <= liveSince);
+      const due = waiting.filter(
+        ({ at, kind }) => (at < cutoff || at <= liveSince) && (!only || kind === only.kind),
+      );
       const retry = (record: MailRecord) =>
         sendAgain(record).catch((error: unknown) => reportMailFailure(error, record));
       const results = await mapInBatches(due, retry, 5);

@@ -1,5 +1,6 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import {
+  receiptGraceSeconds,
   type SilentVote,
   WatchOperationInput,
   WatchOperationOutput,
@@ -36,7 +37,8 @@ const closedNoticeSeconds = 7 * 86_400;
 
 /**
  * Looks for failures that raise no error: time in which voting was impossible, votes that nobody
- * answers, and emails that stay unsent. Also declares a restored copy live. Idempotent.
+ * answers, and emails that stay unsent. Also sends receipts that were left behind, and declares a
+ * restored copy live. Idempotent.
  */
 export const watchOperation =
   (deps: WatchDeps) =>
@@ -61,6 +63,7 @@ export const watchOperation =
     recordMetric("SilentVotes", result.silentVotes);
     recordMetric("VotingOutages", isVotingPossible ? result.extendedVotes : 1);
     recordMetric("SendingHeld", Number(isHeld));
+    if (result.oldestUnsentMailSeconds >= receiptGraceSeconds) await sendQueuedReceipts(deps);
     return result;
   };
 
@@ -142,6 +145,19 @@ const findSilentVotes = async (
     });
   });
   return checked.flat();
+};
+
+/** A voter expects the receipt within minutes. Other emails wait for the sweep, which rechecks them. */
+const sendQueuedReceipts = async ({ clock, mailer }: WatchDeps): Promise<void> => {
+  try {
+    const queuedBefore = addSeconds(clock.now(), -receiptGraceSeconds);
+    await mailer.retryPending((mail) => Promise.resolve(mail), {
+      kind: "ballot-receipt",
+      queuedBefore,
+    });
+  } catch (error) {
+    reportFailure(error, { metric: "MailFailures", operation: "Send queued receipts" });
+  }
 };
 
 const measureOldestUnsentMail = async ({ clock, mailRecords }: WatchDeps): Promise<number> => {

@@ -1,6 +1,7 @@
 import type middy from "@middy/core";
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import { prefersJson } from "../../../schemas/runtime/prefers-json.ts";
+import { retryAfterSeconds } from "../../../schemas/runtime/retry-after.ts";
 import { toHttpResponse, type HttpResponse } from "../http-response.ts";
 import { problemDetails } from "../problem-details.ts";
 import { ProblemPage, type Problem } from "../problem.page.tsx";
@@ -42,7 +43,11 @@ export const mapErrors = (
       format === "json" || prefersJson(event.headers["accept"])
         ? problemDetails(mapping.status, mapping.problem)
         : await errorPage(event, mapping);
-    request.response = toHttpResponse(reply, event);
+    const retryAfter = mapping.status === 503 && { "retry-after": String(retryAfterSeconds) };
+    request.response = toHttpResponse(
+      { ...reply, headers: { ...reply.headers, ...retryAfter } },
+      event,
+    );
   },
 });
 

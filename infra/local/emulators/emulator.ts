@@ -28,6 +28,8 @@ export const startLoopbackServer = async (respond: Respond, port = 0): Promise<E
   });
   // SDK clients reuse connections, so the server must not be the first to close them.
   server.keepAliveTimeout = 60_000;
+  // Browsers upload to S3 directly. Bodies stream to disk, so this bounds their memory.
+  server.maxConnections = 1024;
 
   await new Promise<void>((resolve, reject) => {
     server.once("error", reject);

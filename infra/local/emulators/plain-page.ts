@@ -1,13 +1,21 @@
-type PlainPageProps = { readonly title: string; readonly body: Markup };
+type PlainPageProps = {
+  readonly title: string;
+  readonly body: Markup;
+  readonly referrerPolicy?: string;
+};
 
 /** Renders a page of the local tools, with inline styles and no scripts or external resources. */
-export const renderPlainPage = ({ title, body }: PlainPageProps): string =>
+export const renderPlainPage = ({
+  title,
+  body,
+  referrerPolicy = "same-origin",
+}: PlainPageProps): string =>
   markup`<!doctype html>
 <html lang="vi">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="referrer" content="same-origin">
+<meta name="referrer" content="${referrerPolicy}">
 <meta name="color-scheme" content="light dark">
 <title>${title} – Suy Tôn</title>
 <style>${{ html: style }}</style>

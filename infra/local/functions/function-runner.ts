@@ -5,6 +5,7 @@ import type { DynamodbEmulator } from "../emulators/dynamodb/start-dynamodb.ts";
 import type { LogFile } from "../log-file.ts";
 import type { Bundle } from "./bundler.ts";
 import { compileBundle, type CompiledBundle } from "./compile-bundle.ts";
+import { maxConcurrentCalls } from "./concurrency.ts";
 import { toFunctionError } from "./function-error.ts";
 import { createInstancePool } from "./instance-pool.ts";
 import type { Invocation, Invoke } from "./invocation.ts";
@@ -65,12 +66,12 @@ export const createFunctionRunner = (deps: FunctionRunnerDeps): FunctionRunner =
     });
   });
   const semaphores = new Map(
-    Object.entries(functions).map(
-      ([name, { concurrency = Infinity, timeout = defaultTimeoutSeconds }]) => [
-        name,
-        createSemaphore(concurrency, timeout * 1000),
-      ],
-    ),
+    Object.entries(functions).map(([name, spec]) => {
+      const { concurrency, timeout = defaultTimeoutSeconds } = spec;
+      // Only a limit that AWS has too may throttle. A backlog of workflow steps waits without failing.
+      const waitLimits = concurrency === undefined ? {} : { maxWaitMs: timeout * 1000 };
+      return [name, createSemaphore(maxConcurrentCalls(spec), waitLimits)];
+    }),
   );
   const active = new Set<Promise<unknown>>();
 

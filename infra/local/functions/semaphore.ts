@@ -1,38 +1,44 @@
-type Semaphore = {
-  /** Resolves to a release function when a slot is free, or to `undefined` on timeout. */
+export type Semaphore = {
+  /** Resolves to a release function when a slot is free, or to `undefined` if the caller cannot wait. */
   readonly acquire: () => Promise<(() => void) | undefined>;
 };
 
-/** Creates a FIFO semaphore with `slots` slots, for which callers wait at most `timeoutMs`. */
-export const createSemaphore = (slots: number, timeoutMs: number): Semaphore => {
+type WaitLimits = { readonly maxWaitMs?: number; readonly maxWaiters?: number };
+
+/** Creates a FIFO semaphore. By default any number of callers wait for any length of time. */
+export const createSemaphore = (
+  slots: number,
+  { maxWaitMs, maxWaiters = Infinity }: WaitLimits = {},
+): Semaphore => {
   let taken = 0;
   const waiters = new Set<() => void>();
 
-  const release = () => {
-    taken -= 1;
-    const [next] = waiters;
-    next?.();
-  };
-  const start = () => {
+  const take = () => {
     taken += 1;
-    return release;
+    return () => {
+      taken -= 1;
+      const [wakeNext] = waiters;
+      wakeNext?.();
+    };
   };
 
   return {
-    acquire: () =>
-      taken < slots
-        ? Promise.resolve(start())
-        : new Promise((resolve) => {
-            const wake = () => {
-              clearTimeout(timer);
-              waiters.delete(wake);
-              resolve(start());
-            };
-            const timer = setTimeout(() => {
-              waiters.delete(wake);
-              resolve(undefined);
-            }, timeoutMs);
-            waiters.add(wake);
-          }),
+    acquire: () => {
+      if (taken < slots) return Promise.resolve(take());
+      if (waiters.size >= maxWaiters) return Promise.resolve(undefined);
+      return new Promise((resolve) => {
+        const wake = () => {
+          clearTimeout(timer);
+          waiters.delete(wake);
+          resolve(take());
+        };
+        const expire = () => {
+          waiters.delete(wake);
+          resolve(undefined);
+        };
+        const timer = maxWaitMs === undefined ? undefined : setTimeout(expire, maxWaitMs);
+        waiters.add(wake);
+      });
+    },
   };
 };

@@ -1,50 +1,89 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
+import { retryAfterSeconds } from "../../../schemas/runtime/retry-after.ts";
 import type { VirtualClock } from "../clock.ts";
+import { maxConcurrentCalls } from "../functions/concurrency.ts";
 import type { Invoke } from "../functions/invocation.ts";
-import { createSemaphore } from "../functions/semaphore.ts";
 import type { LogFile } from "../log-file.ts";
+import { type AdmissionLimits, createAdmission } from "./admission.ts";
+import { type BufferLimits, createBufferBudget, largeBodyBytes } from "./buffer-budget.ts";
+import { busyReply, overloadedHealthReply } from "./busy-reply.ts";
 import { parseHttpResult } from "./http-result.ts";
 import { buildHttpEvent } from "./http-event.ts";
-import { maxBodyBytes, maxFileFormBytes, readLimitedBody } from "./limited-body.ts";
+import { maxBodyBytes, maxFileFormBytes, readReservedBody } from "./limited-body.ts";
 import { problemReply } from "./problem.ts";
 import type { Reply } from "./reply.ts";
 import { createRouter, parsePathSegments, type RouteResult } from "./route-table.ts";
 import { sendReply } from "./send-reply.ts";
+
+export type GatewayLimits = Partial<AdmissionLimits & BufferLimits>;
 
 type GatewayDeps = {
   readonly functions: Readonly<Record<string, FunctionSpec>>;
   readonly invoke: Invoke;
   readonly clock: VirtualClock;
   readonly log: LogFile;
+  readonly limits?: GatewayLimits | undefined;
   /** Handles the host's own paths. Returns `undefined` for any other path. */
   readonly handleHostPath: (request: IncomingMessage, path: string) => Promise<Reply | undefined>;
 };
 
 type RouteMatch = Extract<RouteResult, { readonly found: "route" }>;
 
-/** Bodies of this size or more queue for a slot, for at most `largeBodyWaitMs`. */
-const largeBodyBytes = 100_000;
-const largeBodyWaitMs = 60_000;
+/** `refused` marks a request that the host had no room for. */
+type LoggedRequest = { route: string; refused?: true };
+
+type Exchange = { readonly request: IncomingMessage; readonly logged: LoggedRequest };
+
+/** The host's own paths that read a body or the mailbox. The others show the figures at any load. */
+const queuedHostPath = /^\/(?:_local\/(?:mail|sign-in|clock)|2015-03-31)\b/u;
 
 /**
- * Creates the request listener that emulates an API Gateway HTTP API in front of the functions. At
- * most two large bodies are processed at once: each is copied several times on its way into a
- * function, and more would exhaust the host's memory.
+ * Creates the request listener that emulates an API Gateway HTTP API in front of the functions. It
+ * bounds running requests, waiting requests and buffered bytes, and refuses the rest with a 503.
  */
 export const createGateway = (deps: GatewayDeps) => {
   const { functions, invoke, clock, log, handleHostPath } = deps;
   const findRoute = createRouter(functions);
-  const largeBodySlots = createSemaphore(2, largeBodyWaitMs);
+  const admit = createAdmission(deps.limits);
+  const buffers = createBufferBudget(deps.limits);
+  let overloadedUntil = 0;
 
-  const reply = async (request: IncomingMessage, logged: { route: string }): Promise<Reply> => {
+  const refuse = ({ request, logged }: Exchange, body?: Buffer): Reply => {
+    logged.refused = true;
+    overloadedUntil = clock.now() + retryAfterSeconds * 1000;
+    return busyReply(request, buffers.hasRoomForResponse() ? body : undefined);
+  };
+
+  /** Resolves to undefined if the request must be refused. */
+  const runInTurn = (queue: string, bodyBytes: number, work: () => Promise<Reply>) =>
+    admit(
+      {
+        queue,
+        slots: maxConcurrentCalls(functions[queue] ?? {}),
+        hasLargeBody: bodyBytes >= largeBodyBytes,
+      },
+      async () => (buffers.hasRoomForResponse() ? work() : undefined),
+    );
+
+  const replyToHostPath = async (exchange: Exchange, path: string) => {
+    const { request } = exchange;
+    const { accept, "content-length": bodyBytes = 0 } = request.headers;
+    const [queue] = queuedHostPath.exec(path) ?? [];
+    if (queue === undefined) return handleHostPath(request, path);
+    const work = async () => (await handleHostPath(request, path)) ?? problemReply(404, accept);
+    return (await runInTurn(queue, Number(bodyBytes), work)) ?? refuse(exchange);
+  };
+
+  const reply = async (exchange: Exchange): Promise<Reply> => {
+    const { request, logged } = exchange;
     const { method = "", url = "", headers } = request;
     const { accept } = headers;
     const [path = ""] = url.split("?");
     const segments = parsePathSegments(path);
     if (!segments) return problemReply(400, accept);
-    const hostReply = await handleHostPath(request, path);
+    const hostReply = await replyToHostPath(exchange, path);
     if (hostReply) {
       logged.route = `${method} /${segments[0] ?? ""}`;
       return hostReply;
@@ -57,29 +96,34 @@ export const createGateway = (deps: GatewayDeps) => {
       return problemReply(405, accept, { allow: match.methods.join(", ") });
     }
     logged.route = `${routedMethod} ${match.routeKey.split(" ")[1] ?? ""}`;
-    const isLarge = routedMethod !== "GET" && !(Number(headers["content-length"]) < largeBodyBytes);
-    const release = isLarge ? await largeBodySlots.acquire() : () => undefined;
-    if (!release) return problemReply(503, accept, { "retry-after": "10" });
-    try {
-      return await invokeRoute(request, match, routedMethod, url);
-    } finally {
-      release();
-    }
+    if (logged.route === "GET /healthz" && clock.now() < overloadedUntil)
+      return overloadedHealthReply();
+    return replyToRoute(exchange, match, routedMethod);
+  };
+
+  const replyToRoute = async (exchange: Exchange, match: RouteMatch, method: string) => {
+    const { request } = exchange;
+    const { accept, "content-type": type = "" } = request.headers;
+    const limit = type.startsWith("multipart/form-data") ? maxFileFormBytes : maxBodyBytes;
+    using reservation = buffers.reserveBody();
+    // Read before queueing, so that a slow client occupies no slot.
+    const body = await readReservedBody(request, limit, reservation);
+    if (body === "too large") return problemReply(413, accept);
+    if (body === "no room") return refuse(exchange);
+    const work = () => invokeRoute(request, match, method, body);
+    return (await runInTurn(match.name, body.length, work)) ?? refuse(exchange, body);
   };
 
   const invokeRoute = async (
     request: IncomingMessage,
     match: RouteMatch,
     method: string,
-    url: string,
-  ) => {
-    const { headers } = request;
+    body: Buffer,
+  ): Promise<Reply> => {
+    const { headers, url = "" } = request;
     const { accept } = headers;
     const { name, routeKey, parameters } = match;
     const [path = "", ...rest] = url.split("?");
-    const isMultipart = (headers["content-type"] ?? "").startsWith("multipart/form-data");
-    const body = await readLimitedBody(request, isMultipart ? maxFileFormBytes : maxBodyBytes);
-    if (!body) return problemReply(413, accept);
     const event = buildHttpEvent({
       routeKey,
       method,
@@ -93,16 +137,16 @@ export const createGateway = (deps: GatewayDeps) => {
       at: clock.now(),
     });
     const invocation = await invoke(name, JSON.stringify(event));
-    if (invocation.outcome === "throttled")
-      return problemReply(503, accept, { "retry-after": "1" });
+    if (invocation.outcome === "throttled") return busyReply(request, body);
     if (invocation.outcome !== "answered") return problemReply(500, accept);
     return parseHttpResult(invocation.payload) ?? problemReply(500, accept);
   };
 
   return (request: IncomingMessage, response: ServerResponse): void => {
     const start = performance.now();
-    const logged = { route: "-" };
-    reply(request, logged)
+    const logged: LoggedRequest = { route: "-" };
+    const { socket } = request;
+    reply({ request, logged })
       .catch((error: unknown) => {
         if (!request.complete && request.destroyed) return undefined;
         console.error("the gateway failed", error);
@@ -111,10 +155,11 @@ export const createGateway = (deps: GatewayDeps) => {
       .then((result) => {
         if (!result) return;
         sendReply(request, response, result);
+        buffers.trackUnsent(response, socket);
         // Log the route, never the path: a link's path contains its token.
         const milliseconds = Math.round(performance.now() - start);
         const at = new Date(clock.now()).toISOString();
-        log.write({ at, route: logged.route, status: result.status, milliseconds });
+        log.write({ at, ...logged, status: result.status, milliseconds });
       })
       .catch((error: unknown) => {
         console.error("the gateway could not send a response", error);

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from "node:http";
+import type { BodyReservation } from "./buffer-budget.ts";
 
 /** Form and JSON bodies must be smaller than this. Dossier files go straight to S3. */
 export const maxBodyBytes = 1_000_000;
@@ -14,14 +15,30 @@ export const readLimitedBody = async (
   request: IncomingMessage,
   limit = maxBodyBytes,
 ): Promise<Buffer | undefined> => {
+  const body = await readReservedBody(request, limit, { add: () => true });
+  return typeof body === "string" ? undefined : body;
+};
+
+/**
+ * Reads a request body into reserved memory. One that does not fit is still read to its end, because
+ * a browser shows no response until it has sent all of it.
+ */
+export const readReservedBody = async (
+  request: IncomingMessage,
+  limit: number,
+  reservation: Pick<BodyReservation, "add">,
+): Promise<Buffer | "too large" | "no room"> => {
   const parts: Buffer[] = [];
   let length = 0;
+  let isKept = true;
   for await (const part of request) {
     if (!Buffer.isBuffer(part)) continue;
     length += part.length;
-    if (length < limit) parts.push(part);
+    isKept &&= length < limit && reservation.add(part.length);
+    if (isKept) parts.push(part);
     else parts.length = 0;
     if (length > maxDrainBytes) break;
   }
-  return length < limit ? Buffer.concat(parts) : undefined;
+  if (length >= limit) return "too large";
+  return isKept ? Buffer.concat(parts) : "no room";
 };

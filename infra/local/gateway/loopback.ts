@@ -1,6 +1,9 @@
 import { createServer, type RequestListener, type Server } from "node:http";
 import { errorCodeOf } from "../errors.ts";
 
+/** Per address. Well above what the gateway admits, so that the excess normally gets its 503. */
+const maxConnections = 2048;
+
 type LoopbackServers = { readonly port: number; readonly close: () => Promise<void> };
 
 /**
@@ -10,10 +13,11 @@ type LoopbackServers = { readonly port: number; readonly close: () => Promise<vo
 export const listenOnLoopback = async (
   listener: RequestListener,
   port: number,
+  onDrop: () => void,
 ): Promise<LoopbackServers> => {
-  const ipv4Server = createHttpServer(listener);
+  const ipv4Server = createHttpServer(listener, onDrop);
   const boundPort = await listen(ipv4Server, port, "127.0.0.1");
-  const ipv6Server = createHttpServer(listener);
+  const ipv6Server = createHttpServer(listener, onDrop);
   try {
     await listen(ipv6Server, boundPort, "::1");
   } catch (error) {
@@ -33,7 +37,7 @@ export const listenOnLoopback = async (
   };
 };
 
-const createHttpServer = (listener: RequestListener) => {
+const createHttpServer = (listener: RequestListener, onDrop: () => void) => {
   const server = createServer(listener);
   // Time out clients that send nothing or very slowly.
   server.headersTimeout = 15_000;
@@ -41,13 +45,18 @@ const createHttpServer = (listener: RequestListener) => {
   // Longer than a client is likely to stay idle: a request sent while the connection closes is
   // lost.
   server.keepAliveTimeout = 120_000;
+  server.maxConnections = maxConnections;
+  server.on("drop", () => {
+    server.closeIdleConnections();
+    onDrop();
+  });
   return server;
 };
 
 const listen = (server: Server, port: number, host: string) =>
   new Promise<number>((resolve, reject) => {
     server.once("error", reject);
-    server.listen(port, host, () => {
+    server.listen({ port, host, backlog: maxConnections }, () => {
       const address = server.address();
       resolve(typeof address === "object" && address ? address.port : port);
     });

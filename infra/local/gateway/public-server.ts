@@ -1,7 +1,9 @@
 import type { RequestListener } from "node:http";
 import { errorCodeOf, StartFailure } from "../errors.ts";
+import { createBufferBudget } from "./buffer-budget.ts";
+import { busyReply } from "./busy-reply.ts";
+import { maxBodyBytes, readReservedBody } from "./limited-body.ts";
 import { listenOnLoopback } from "./loopback.ts";
-import { problemReply } from "./problem.ts";
 import { sendReply } from "./send-reply.ts";
 
 /** The host's public HTTP server. */
@@ -14,15 +16,17 @@ type PublicServer = {
 
 /**
  * Binds the host's public port. Call it before starting anything else, so that a port conflict
- * fails without side effects.
+ * fails without side effects. `onDrop` is called for each connection beyond the limit.
  */
-export const openPublicServer = async (port: number): Promise<PublicServer> => {
-  let listener: RequestListener = (request, response) => {
-    sendReply(request, response, problemReply(503, request.headers.accept, { "retry-after": "1" }));
-  };
-  const server = await listenOnLoopback((request, response) => {
-    listener(request, response);
-  }, port).catch((error: unknown) => {
+export const openPublicServer = async (port: number, onDrop: () => void): Promise<PublicServer> => {
+  let listener = createStartingListener();
+  const server = await listenOnLoopback(
+    (request, response) => {
+      listener(request, response);
+    },
+    port,
+    onDrop,
+  ).catch((error: unknown) => {
     throw toListenFailure(error, port);
   });
 
@@ -32,6 +36,23 @@ export const openPublicServer = async (port: number): Promise<PublicServer> => {
       listener = next;
     },
     close: server.close,
+  };
+};
+
+/** Keeps the form of a user who posts during a restart. */
+const createStartingListener = (): RequestListener => {
+  const buffers = createBufferBudget();
+  const refuse = async (...[request, response]: Parameters<RequestListener>) => {
+    const { socket } = request;
+    using reservation = buffers.reserveBody();
+    const body = await readReservedBody(request, maxBodyBytes, reservation);
+    const canKeep = typeof body !== "string" && buffers.hasRoomForResponse();
+    sendReply(request, response, busyReply(request, canKeep ? body : undefined));
+    buffers.trackUnsent(response, socket);
+  };
+  return (request, response) => {
+    // Reading fails only if the client has gone.
+    refuse(request, response).catch(() => response.destroy());
   };
 };
 

@@ -10,6 +10,10 @@ export type HostMonitor = Pick<FigureStore, "figures"> & {
   readonly watchLog: (log: LogFile) => LogFile;
   /** Counts invocations, errors and throttles. */
   readonly watchInvocations: (invoke: Invoke) => Invoke;
+  /** Counts the death of the previous host process, which took its running functions with it. */
+  readonly onCrashFound: () => void;
+  /** Counts a connection that the host had no room for. */
+  readonly onConnectionDropped: () => void;
   /** Counts a failed, timed-out or aborted execution, and names it on stderr. */
   readonly onExecutionFailed: (execution: Execution) => void;
 };
@@ -43,7 +47,8 @@ export const createHostMonitor = (now: () => number): HostMonitor => {
       ...log,
       write: (line) => {
         log.write(line);
-        const { text, status, route } = line;
+        const { text, status, route, refused } = line;
+        if (refused === true) record("Throttles");
         if (typeof text === "string" && text.startsWith('{"_aws":')) recordEmbedded(text);
         if (typeof status === "number" && !String(route).endsWith(" /_local"))
           recordRequest(status);
@@ -55,6 +60,12 @@ export const createHostMonitor = (now: () => number): HostMonitor => {
       if (invocation.outcome === "failed") record("Errors");
       if (invocation.outcome === "throttled") record("Throttles");
       return invocation;
+    },
+    onCrashFound: () => {
+      record("Errors");
+    },
+    onConnectionDropped: () => {
+      record("Throttles");
     },
     onExecutionFailed: ({ arn, status, state, error }) => {
       record("WorkflowFailures");

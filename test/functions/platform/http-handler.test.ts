@@ -69,11 +69,11 @@ describe("the timeout", () => {
       middlewares: [{ before: () => new Promise(() => undefined) }],
       run: ok,
     });
-    const { statusCode } = await handler(get, {
+    const { statusCode, headers } = await handler(get, {
       ...lambdaContext,
       getRemainingTimeInMillis: () => 410,
     });
-    expect(statusCode).toBe(503);
+    expect([statusCode, headers["retry-after"]]).toEqual([503, "5"]);
     expect(lines).toMatchObject([{ level: "ERROR", error: { name: "Unavailable" } }]);
   });
 });

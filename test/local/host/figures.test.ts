@@ -64,7 +64,11 @@ it("reads the metrics that functions publish", () => {
   reportFailure(new Error("broken"), { metric: "ResumeFailures", operation: "Test" });
   reportHandledError(new Error("unreadable"), "Test");
   const monitor = createHostMonitor(() => 0);
-  const log = monitor.watchLog({ write: () => undefined, flush: () => undefined });
+  const log = monitor.watchLog({
+    write: () => undefined,
+    flush: () => undefined,
+    close: () => undefined,
+  });
   for (const line of lines) log.write({ text: JSON.stringify(line) });
   const figures = monitor.figures();
   expect(named(figures, "BackgroundFailures")).toMatchObject({ value: 2, state: "ALARM" });
