@@ -11,6 +11,15 @@ const busyHeaders = { "retry-after": String(retryAfterSeconds), connection: "clo
 /** Bounds the page, which is many times the size of a body of empty fields. */
 const maxKeptFields = 2_000;
 
+/** A function that timed out may have written something. Every form is safe to send twice. */
+const outcomes = {
+  refused: { vi: "Chưa có gì được ghi.", en: "Nothing was recorded." },
+  "timed out": {
+    vi: "Chưa rõ nội dung đã được ghi hay chưa. Gửi lại không làm ghi hai lần.",
+    en: "Your input may or may not have been recorded. Sending it again does not record it twice.",
+  },
+} as const;
+
 /** The health check's response while the host refuses requests. */
 export const overloadedHealthReply = (): Reply => {
   const reply = jsonReply(503, { status: "overloaded" });
@@ -21,10 +30,15 @@ export const overloadedHealthReply = (): Reply => {
  * Builds the 503 for a request that the host has no room for. It carries a posted form in hidden
  * fields. A file or a discarded body stays with the browser, which sends it again on reload.
  */
-export const busyReply = (request: IncomingMessage, body?: Buffer): Reply => {
+export const busyReply = (
+  request: IncomingMessage,
+  body?: Buffer,
+  outcome: keyof typeof outcomes = "refused",
+): Reply => {
   const { accept } = request.headers;
   if (request.method !== "POST" || prefersJson(accept))
-    return problemReply(503, accept, busyHeaders);
+    return problemReply(outcome === "refused" ? 503 : 500, accept, busyHeaders);
+  const { vi, en } = outcomes[outcome];
   const title = "Hệ thống đang bận";
   const form = body && isOwnForm(request) ? body.toString() : undefined;
   const canKeep = form !== undefined && form.split("&", maxKeptFields + 1).length <= maxKeptFields;
@@ -36,7 +50,10 @@ export const busyReply = (request: IncomingMessage, body?: Buffer): Reply => {
     body: renderPlainPage({
       title,
       referrerPolicy,
-      body: markup`<h1>${title}</h1>\n${canKeep ? renderKeptForm(form) : reloadAdvice}`,
+      body: markup`<h1>${title}</h1>
+<p>${vi}</p>
+<p lang="en" class="muted">The system is busy. ${en}</p>
+${canKeep ? renderKeptForm(form) : reloadAdvice}`,
     }),
   };
 };
@@ -52,15 +69,15 @@ const isOwnForm = ({ headers }: IncomingMessage): boolean => {
   return origin === undefined || URL.parse(origin)?.host === host;
 };
 
-const reloadAdvice = markup`<p>Chưa có gì được ghi. Xin đợi vài giây, rồi tải lại trang này và đồng ý gửi lại: trình duyệt vẫn giữ nội dung và tệp của ông/bà.</p>
-<p lang="en" class="muted">The system is busy, and nothing was recorded. Wait a few seconds, then reload this page and confirm: your browser still has your input and files.</p>`;
+const reloadAdvice = markup`<p>Xin đợi vài giây, rồi tải lại trang này và đồng ý gửi lại: trình duyệt vẫn giữ nội dung và tệp của ông/bà.</p>
+<p lang="en" class="muted">Wait a few seconds, then reload this page and confirm: your browser still has your input and files.</p>`;
 
 /** A form without `action` posts to the page's own URL, which is that of the refused request. */
 const renderKeptForm = (form: string) => {
   const fields = [...new URLSearchParams(form)].map(
     ([name, value]) => markup`<input type="hidden" name="${name}" value="${value}">`,
   );
-  return markup`<p>Chưa có gì được ghi, và nội dung của ông/bà vẫn còn. Xin đợi vài giây rồi bấm “Gửi lại”.</p>
-<p lang="en" class="muted">The system is busy. Nothing was recorded, and your input is still here. Wait a few seconds, then press “Send again”.</p>
+  return markup`<p>Nội dung của ông/bà vẫn còn. Xin đợi vài giây rồi bấm “Gửi lại”.</p>
+<p lang="en" class="muted">Your input is still here. Wait a few seconds, then press “Send again”.</p>
 <form method="post">${fields}<button class="button">Gửi lại <span lang="en">(Send again)</span></button></form>`;
 };

@@ -138,6 +138,9 @@ export const createGateway = (deps: GatewayDeps) => {
     });
     const invocation = await invoke(name, JSON.stringify(event));
     if (invocation.outcome === "throttled") return busyReply(request, body);
+    // A starved host may reach Lambda's timeout before the function has rendered its own 503.
+    if (invocation.outcome === "failed" && invocation.error.errorType === "Sandbox.Timedout")
+      return busyReply(request, body, "timed out");
     if (invocation.outcome !== "answered") return problemReply(500, accept);
     return parseHttpResult(invocation.payload) ?? problemReply(500, accept);
   };

@@ -73,7 +73,7 @@ describe("the timeout", () => {
       ...lambdaContext,
       getRemainingTimeInMillis: () => 410,
     });
-    expect([statusCode, headers["retry-after"]]).toEqual([503, "5"]);
+    expect([statusCode, headers?.["retry-after"]]).toEqual([503, "5"]);
     expect(lines).toMatchObject([{ level: "ERROR", error: { name: "Unavailable" } }]);
   });
 });

@@ -10,6 +10,7 @@ const page = { env: [], grants: {}, timeout: 300 } as const;
 
 const functions: Readonly<Record<string, FunctionSpec>> = {
   WaitAtGate: { ...page, routes: { "GET|POST /gated": fixture("wait-at-gate.ts") } },
+  TimeOut: { ...page, timeout: 1, routes: { "POST /brief": fixture("wait-at-gate.ts") } },
   WaitInStep: { ...page, on: "task", entry: fixture("wait-at-gate.ts") },
   WaitInLargeStep: { ...page, on: "task", entry: fixture("wait-at-gate.ts"), memory: 1024 },
   Respond: {

@@ -158,6 +158,18 @@ describe("memory", () => {
   });
 });
 
+it("keeps the form of a function that timed out, without claiming that nothing was recorded", async () => {
+  await using host = await startGatedHost();
+  const response = await fetch(`${host.url}/brief?gate=${host.gateUrl}`, {
+    method: "POST",
+    body: form,
+  });
+  const page = await response.text();
+  expect([response.status, response.headers.get("retry-after")]).toEqual([503, "5"]);
+  expect(page).toContain(keptField);
+  expect(page).toContain("may or may not have been recorded");
+});
+
 it("keeps a form that is posted while the host starts", async () => {
   const server = await openPublicServer(0, () => undefined);
   const response = await fetch(server.url, { method: "POST", body: form });
