@@ -5,6 +5,7 @@ import { retryAfterSeconds } from "../../../schemas/runtime/retry-after.ts";
 import type { VirtualClock } from "../clock.ts";
 import { maxConcurrentCalls } from "../functions/concurrency.ts";
 import type { Invoke } from "../functions/invocation.ts";
+import { createSemaphore } from "../functions/semaphore.ts";
 import type { LogFile } from "../log-file.ts";
 import { type AdmissionLimits, createAdmission } from "./admission.ts";
 import { type BufferLimits, createBufferBudget, largeBodyBytes } from "./buffer-budget.ts";
@@ -48,6 +49,8 @@ export const createGateway = (deps: GatewayDeps) => {
   const findRoute = createRouter(functions);
   const admit = createAdmission(deps.limits);
   const buffers = createBufferBudget(deps.limits);
+  // The wait ends before the server's timeout for receiving a request.
+  const largeReads = createSemaphore(4, { maxWaitMs: 50_000, maxWaiters: 100 });
   let overloadedUntil = 0;
 
   const refuse = ({ request, logged }: Exchange, body?: Buffer): Reply => {
@@ -105,6 +108,12 @@ export const createGateway = (deps: GatewayDeps) => {
     const { request } = exchange;
     const { accept, "content-type": type = "" } = request.headers;
     const limit = type.startsWith("multipart/form-data") ? maxFileFormBytes : maxBodyBytes;
+    using held = new DisposableStack();
+    // A large body waits unread for its turn. Without one, it is kept only if there is room.
+    if (Number(request.headers["content-length"]) >= largeBodyBytes) {
+      const release = await largeReads.acquire();
+      if (release) held.defer(release);
+    }
     using reservation = buffers.reserveBody();
     // Read before queueing, so that a slow client occupies no slot.
     const body = await readReservedBody(request, limit, reservation);
