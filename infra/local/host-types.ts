@@ -6,6 +6,7 @@ import type { ExternalCode } from "./functions/function-runner.ts";
 import type { GatewayLimits } from "./gateway/gateway.ts";
 import type { Figure } from "./monitoring/figures.ts";
 import type { Endpoints } from "./settings.ts";
+import type { InvokeTask } from "./states/invoke.ts";
 import type { ExecutionInfo } from "./states/states-service.ts";
 
 type Functions = Readonly<Record<string, FunctionSpec>>;
@@ -23,6 +24,8 @@ export type HostOptions = {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** Replaces the endpoints given to the functions, for example with proxies. */
   readonly overrideEndpoints?: (endpoints: Endpoints) => Promise<Endpoints>;
+  /** Wraps the workflows' calls to Lambda, for example to inject its errors. */
+  readonly wrapTaskCaller?: (callTask: InvokeTask) => InvokeTask;
   /** Runs the functions instead of the host's own bundle. They then use the real SDK. */
   readonly code?: ExternalCode;
   /** The number of idle functions kept in memory. */

@@ -98,13 +98,15 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   cleanup.defer(bundle.close);
   const seal = openSealFolder(env["SEAL_DIR"]);
   const demo = resolveDemoMode(folder.path, env);
+  const lambdaUrl = env["AWS_ENDPOINT_URL_LAMBDA"];
+  const callTask = createTaskCaller(invoke, (name) => name in functions, lambdaUrl);
   const services = await startServices({
     folder: folder.path,
     access,
     clock,
     env,
     signingKey: seal?.key,
-    callTask: createTaskCaller(invoke, (name) => name in functions, env["AWS_ENDPOINT_URL_LAMBDA"]),
+    callTask: options.wrapTaskCaller?.(callTask) ?? callTask,
     onExecutionFailed: monitor.onExecutionFailed,
     ...createEventDispatchers(functions, invoke),
   });

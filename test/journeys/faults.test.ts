@@ -1,19 +1,46 @@
 import { expect, it } from "vitest";
 import { runFaults, type InjectedFault } from "../../infra/local/faults/run-faults.ts";
+import { kindName } from "../../infra/local/faults/trouble.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 
-it("loses and duplicates nothing while services fail and the host is killed", async () => {
+/** One season: every bad day, and a fault of each service. */
+const expectedNames = {
+  "backup-tables-restored": "SendingHeld",
+  "backup-trial-restore": "desk",
+  "dynamodb-paused": "ServerErrors",
+  "host-down-at-closing": "VotingOutages",
+  "host-killed": "Errors",
+  "host-overloaded": "Throttles",
+  "kms-KeyUnavailableException": "ServerErrors",
+  "lambda-ClientExecutionTimeoutException": "WorkflowFailures",
+  "pages-5xx": "ServerErrors",
+  "s3-clock-moved": "ServerErrors",
+  "ses-BadRequestException": "BackgroundFailures",
+  "ses-complaint": "desk",
+  "ses-flood": "PublicMailLimited",
+  "ses-never-delivered": "SilentVotes",
+  "ses-refused": "ServerErrors",
+  "ses-tls-refused": "desk",
+  "ses-transient-bounce": "desk",
+  "states-throttled": expect.stringMatching(/^(?:SweepFailures|Errors)$/u) as string,
+  "sweep-step-fails": "SweepFailures",
+};
+
+it("names every trouble of a season, and loses and duplicates nothing", async () => {
   await using folder = await createTempFolder();
+  const kinds = Object.keys(expectedNames);
   const troubles: InjectedFault[] = [];
-  const { faults } = await runFaults({
+  const result = await runFaults({
     folder: folder.path,
-    times: 8,
+    times: kinds.length,
     seed: 20_221_031,
+    kinds,
     onFault: (trouble) => {
       troubles.push(trouble);
     },
   });
-  expect(faults).toEqual([]);
-  expect(troubles.length).toBeGreaterThanOrEqual(8);
-  expect(troubles.map(({ what }) => what)).toContain("killed");
-});
+  expect(result).toEqual({ seasons: 1, faults: [] });
+  const namings = new Map(troubles.map((trouble) => [kindName(trouble), trouble.namedBy]));
+  for (const [kind, name] of Object.entries(expectedNames))
+    expect(namings.get(kind), kind).toContainEqual(name);
+}, 600_000);

@@ -5,20 +5,29 @@ import type { Endpoints } from "../settings.ts";
 
 /** The services into which faults can be injected. */
 export const faultableServices = ["dynamodb", "s3", "states", "ses", "kms"] as const;
-type FaultableService = (typeof faultableServices)[number];
+export type FaultableService = (typeof faultableServices)[number];
 
-/**
- * The kinds of injected fault. `paused` holds requests until the fault ends, `refused` drops the
- * connection, `throttled` returns a throttling error.
- */
-export const faultKinds = ["paused", "refused", "throttled"] as const;
-type FaultKind = (typeof faultKinds)[number];
+/** What a proxy does with a request: forward a body, answer it, or drop the connection. */
+export type Treatment =
+  | { readonly forward: Buffer }
+  | { readonly status: number; readonly error: string }
+  | { readonly json: object }
+  | "drop";
 
-type FaultProxies = {
+/** Decides on a request by its body. `over` resolves when the fault ends. */
+export type Fault = (body: Buffer, over: Promise<unknown>) => Treatment | Promise<Treatment>;
+
+/** Holds requests until the fault ends, and forwards them even if the caller has timed out. */
+export const pause: Fault = async (body, over) => {
+  await over;
+  return { forward: body };
+};
+
+export type FaultProxies = {
   /** Starts the proxies and returns the endpoints that the functions should use instead. */
   readonly start: (endpoints: Endpoints) => Promise<Endpoints>;
-  /** Starts a fault on a service. Returns a function that ends it. */
-  readonly beginFault: (name: FaultableService, kind: FaultKind) => () => void;
+  /** Starts a fault on a service. It lasts until the result is disposed. */
+  readonly beginFault: (name: FaultableService, fault: Fault) => Disposable;
   /** The number of requests that the proxies have received. */
   readonly requestCount: () => number;
   readonly close: () => Promise<void>;
@@ -29,7 +38,7 @@ type FaultProxies = {
  * fault is active.
  */
 export const createFaultProxies = (): FaultProxies => {
-  const activeFaults = new Map<FaultableService, { kind: FaultKind; over: Promise<unknown> }>();
+  const activeFaults = new Map<FaultableService, (body: Buffer) => ReturnType<Fault>>();
   const proxies: { readonly close: () => Promise<void> }[] = [];
   let requestCount = 0;
 
@@ -38,18 +47,11 @@ export const createFaultProxies = (): FaultProxies => {
     async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
       requestCount += 1;
       const body = await buffer(request);
-      const fault = activeFaults.get(name);
-      if (fault?.kind === "refused") {
-        request.socket.destroy();
-        return;
-      }
-      if (fault?.kind === "throttled") {
-        sendThrottled(name, response);
-        return;
-      }
-      // A request is still forwarded if its caller has timed out in the meantime.
-      await fault?.over;
-      await forwardRequest(target, request, body, response);
+      const treatment = (await activeFaults.get(name)?.(body)) ?? { forward: body };
+      if (treatment === "drop") request.socket.destroy();
+      else if ("error" in treatment) sendError(name, treatment, response);
+      else if ("json" in treatment) response.end(JSON.stringify(treatment.json));
+      else await forwardRequest(target, request, treatment.forward, response);
     };
 
   return {
@@ -61,36 +63,40 @@ export const createFaultProxies = (): FaultProxies => {
       });
       return { ...endpoints, ...Object.fromEntries(await Promise.all(starting)) };
     },
-    beginFault: (name, kind) => {
+    beginFault: (name, fault) => {
       const { promise: over, resolve } = Promise.withResolvers<unknown>();
-      activeFaults.set(name, { kind, over });
-      return () => {
-        activeFaults.delete(name);
-        resolve(undefined);
+      activeFaults.set(name, (body) => fault(body, over));
+      return {
+        [Symbol.dispose]: () => {
+          activeFaults.delete(name);
+          resolve(undefined);
+        },
       };
     },
     requestCount: () => requestCount,
     close: async () => {
-      await Promise.all(proxies.map((proxy) => proxy.close()));
+      await Promise.all(proxies.splice(0).map((proxy) => proxy.close()));
     },
   };
 };
 
-/** Sends the service's own throttling error. */
-const sendThrottled = (name: FaultableService, response: ServerResponse): void => {
+/** Sends an error in the service's own format. */
+const sendError = (
+  name: FaultableService,
+  { status, error }: { readonly status: number; readonly error: string },
+  response: ServerResponse,
+): void => {
+  const message = "Injected fault";
   if (name === "s3") {
-    response.writeHead(503, { "content-type": "application/xml" });
-    response.end(
-      "<Error><Code>SlowDown</Code><Message>Please reduce your request rate.</Message></Error>",
-    );
+    response.writeHead(status, { "content-type": "application/xml" });
+    response.end(`<Error><Code>${error}</Code><Message>${message}</Message></Error>`);
     return;
   }
-  const type = "ThrottlingException";
-  response.writeHead(400, { "content-type": "application/json", "x-amzn-errortype": type });
-  response.end(JSON.stringify({ __type: type, message: "Rate exceeded" }));
+  response.writeHead(status, { "content-type": "application/json", "x-amzn-errortype": error });
+  response.end(JSON.stringify({ __type: error, message }));
 };
 
-/** Headers are forwarded unchanged, so the signature stays valid. */
+/** Forwards the headers of an unchanged body as they are, so the signature stays valid. */
 const forwardRequest = async (
   target: string,
   { method, url, headers }: IncomingMessage,
@@ -100,7 +106,13 @@ const forwardRequest = async (
   const finished = Promise.withResolvers<unknown>();
   const upstreamRequest = httpRequest(
     new URL(url ?? "/", target),
-    { method, headers },
+    {
+      method,
+      headers: {
+        ...headers,
+        ...("content-length" in headers && { "content-length": body.length }),
+      },
+    },
     (upstreamResponse) => {
       response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers);
       upstreamResponse.pipe(response);

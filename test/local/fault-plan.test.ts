@@ -1,0 +1,78 @@
+import { describe, expect, it } from "vitest";
+import { watchAlarms } from "../../infra/local/faults/naming.ts";
+import { getKind, kindNames, planTroubles } from "../../infra/local/faults/plan-troubles.ts";
+import { judgeTrouble } from "../../infra/local/faults/run-faults.ts";
+import { readScript, scenes } from "../../infra/local/faults/scenes.ts";
+import { summariseTroubles } from "../../infra/local/faults/summarise-troubles.ts";
+import { createFigureStore } from "../../infra/local/monitoring/figures.ts";
+
+describe("the plan of troubles", () => {
+  it("depends on the seed alone", async () => {
+    const plan = await planTroubles({ times: 200, seed: 7 });
+    expect(await planTroubles({ times: 200, seed: 7 })).toEqual(plan);
+    expect(await planTroubles({ times: 200, seed: 8 })).not.toEqual(plan);
+  });
+
+  it.each([-3, 0, 1, 99_999])("has every kind five times in 200, with seed %i", async (seed) => {
+    const seasons = await planTroubles({ times: 200, seed });
+    const byKind = Map.groupBy(seasons.flat(), ({ kind }) => kind);
+    expect(seasons.flat()).toHaveLength(200);
+    expect(kindNames.filter((name) => (byKind.get(name)?.length ?? 0) < 5)).toEqual([]);
+    for (const season of seasons) {
+      const scenesOf = (timing: string) =>
+        season.filter(({ kind }) => getKind(kind).timing === timing).map(({ scene }) => scene);
+      expect(scenesOf("during").filter((at) => scenesOf("around").includes(at))).toEqual([]);
+    }
+  });
+
+  it("uses only scenes that the season has", async () => {
+    expect((await readScript()).times).toEqual(expect.arrayContaining(Object.values(scenes)));
+  });
+
+  it("refuses an unknown kind and lists the known ones", async () => {
+    await expect(planTroubles({ times: 1, seed: 1, kinds: ["rain"] })).rejects.toThrow(
+      /"rain" is no kind of trouble.*host-killed/u,
+    );
+  });
+});
+
+describe("a played trouble", () => {
+  const trouble = { id: 0, kind: "s3-paused", scene: scenes.signing, seconds: 1, afterRequests: 0 };
+  const judge = (namedBy: string[], problem?: string) =>
+    judgeTrouble(trouble, { event: "played", id: 0, namedBy, problem });
+
+  it("fails the run if nothing named it, or if it was mishandled", () => {
+    expect(judge(["ServerErrors"])).toEqual([]);
+    expect(judge([])).toEqual([expect.stringMatching(/^s3-paused .* neither an alarm/u)]);
+    expect(judge(["ServerErrors"], "a page answered 500")).toEqual([
+      expect.stringContaining("a page answered 500"),
+    ]);
+  });
+
+  it("is not named by an earlier trouble's alarm, or by an unrelated one", () => {
+    let now = 0;
+    const store = createFigureStore(() => (now += 1));
+    store.record("ServerErrors");
+    const fired = watchAlarms(store);
+    store.record("Throttles");
+    expect(fired("ServerErrors")).toEqual([]);
+    store.record("ServerErrors");
+    expect(fired("ServerErrors")).toEqual(["ServerErrors"]);
+  });
+
+  it("is counted in the table with what named it", () => {
+    const played = (what: string, ...namedBy: string[]) => ({
+      service: "ses",
+      what,
+      seconds: 0,
+      scene: scenes.signing,
+      namedBy,
+    });
+    const troubles = [played("paused", "A", "B"), played("flood", "C"), played("paused")];
+    expect(summariseTroubles(troubles).split("\n")).toEqual([
+      "Kind        Count  Named by",
+      "ses-flood       1  C",
+      "ses-paused      2  A + B (1), NOTHING (1)",
+    ]);
+  });
+});
