@@ -12,7 +12,6 @@ import {
   toDraftTasks,
   toHeldTasks,
   toObjectionTasks,
-  toSessionTask,
   toSignatureTasks,
   toStallTasks,
   toSubmissionTasks,
@@ -23,8 +22,8 @@ import {
   toPledgeTasks,
   toVacancyTasks,
 } from "./tasks/registry-tasks.rules.ts";
+import { toSessionTasks } from "./tasks/session-tasks.rules.ts";
 import { groupTasks, type Task, type TaskItem } from "./tasks/task.rules.ts";
-import { isInVotingPeriod, isReadyForVote } from "./waiting/digest.rules.ts";
 import { isCoveredBySession, type PendingWork } from "./waiting/waiting.rules.ts";
 
 /** The stores that hold a person's tasks. */
@@ -123,7 +122,7 @@ const queryLists = async (deps: TaskDeps, { person }: Viewer, roles: Roles) => {
       units.length > 0 ? registry.listCampaignYears() : [],
       isDesk ? taskSources.listQueue(chairman, false) : [],
       isChairman ? taskSources.listUnfinishedDecisions(maxRows.decisions) : [],
-      isDesk ? nominations.listOpenObjections() : [],
+      isDesk || isAdministrator ? nominations.listOpenObjections() : [],
       isDesk || isAdministrator ? taskSources.listStalls(maxRows.stalls) : undefined,
       isDesk || isReviewer ? taskSources.listEarlierAwards("waiting", batchSize) : [],
       // The request cache keeps these for `loadPendingWork`.
@@ -152,7 +151,7 @@ const loadDraftTasks = async ({ registry, clock }: TaskDeps, drafts: readonly No
   return drafts.flatMap((draft, index) => toDraftTasks(draft, seasons[index], clock.now()));
 };
 
-/** Loads the tasks for the votes that can be opened today. */
+/** Loads the tasks for the votes that can be opened today, and the desk's for those that cannot. */
 const loadSessionTasks = async (
   { registry, sessions, clock }: TaskDeps,
   queue: readonly ListedNomination[],
@@ -160,22 +159,21 @@ const loadSessionTasks = async (
 ): Promise<TaskItem[]> => {
   const now = clock.now();
   const tasks = queue.map(async (nomination) => {
-    const { seasonId, route, current, wait } = nomination;
+    const { seasonId, route, current } = nomination;
     const stage = route[current]?.name ?? "council-vote";
     const body = stage === "council-vote" ? "council" : "cluster";
     const clusterId = body === "cluster" ? nomination.clusterId : undefined;
-    const [running, { season, campaign, cluster }] = await Promise.all([
+    const [running, { season, campaign, cluster }, nationalSeats] = await Promise.all([
       sessions.listInProgress([{ seasonId, body, clusterId }]),
       loadVoteScope(registry, seasonId, clusterId),
+      body === "council" ? registry.listSeatsByOrganisation(nationalAllianceId) : undefined,
     ]);
     if (!season || isFrozen(nomination) || isCoveredBySession(running, nomination, stage))
       return [];
-    const task = toSessionTask(nomination, season, isDesk && wait?.passedOn !== undefined, now);
-    if (task.kind === "cluster") return [task];
-    // The desk's page has no request to spare for counting voters; the session form counts them.
-    if (isDesk) return isInVotingPeriod(nomination, campaign, now) ? [task] : [];
-    const seats = await registry.listNonOfficerSeats(toLocalDate(now));
-    return isReadyForVote(nomination, cluster, { campaign, seats, now }) ? [task] : [];
+    // The desk's page has no request to spare for a cluster's voters; the session form counts them.
+    const seats =
+      nationalSeats ?? (isDesk ? undefined : await registry.listNonOfficerSeats(toLocalDate(now)));
+    return toSessionTasks(nomination, { season, campaign, cluster, seats, isDesk }, now);
   });
   return (await Promise.all(tasks)).flat();
 };
@@ -195,13 +193,17 @@ const loadStuckTasks = async (deps: TaskDeps, { objections, stalls }: Lists, rol
   const now = deps.clock.now();
   const named = [...objections.slice(0, maxRows.objections), ...(stalls?.items ?? [])];
   const found = await deps.nominations.findMany(named.map(({ nominationId }) => nominationId));
-  const stuck = (stalls?.items ?? []).flatMap((stall) => {
+  const stuck = (stalls?.items ?? []).map(async (stall) => {
     const nomination = found.find(({ id }) => id === stall.nominationId);
-    return toStallTasks(stall, nomination, roles, now);
+    const seat = stall.kind === "vacant" ? nomination?.holder : undefined;
+    const seats = seat ? await deps.registry.listSeatsByOrganisation(seat.organisationId) : [];
+    return toStallTasks(stall, nomination, { ...roles, seats }, now);
   });
   return [
-    ...toObjectionTasks(objections, found, now),
-    ...stuck.map((item) => ({ ...item, hasMore: stalls?.next !== undefined })),
+    ...toObjectionTasks(objections, found, roles, now),
+    ...(await Promise.all(stuck))
+      .flat()
+      .map((item) => ({ ...item, hasMore: stalls?.next !== undefined })),
   ];
 };
 

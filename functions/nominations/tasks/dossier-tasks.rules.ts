@@ -2,7 +2,7 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination, Nomination } from "../../../schemas/nomination.ts";
 import type { Objection } from "../../../schemas/objection.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { PersonRole, Season } from "../../../schemas/registry.ts";
 import {
   draftDeadline,
   nominationDeadline,
@@ -10,13 +10,15 @@ import {
   signatureDeadline,
 } from "../../../schemas/rules/deadline.rules.ts";
 import type { Stall } from "../../../schemas/stage.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
+import { addSeconds, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
+import { isStallCurrent, isWithinGrace } from "../follow/stall.rules.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import { lacksSubmission } from "../province-submission/province-submission.rules.ts";
 import { excludeFrozen, needsDecisionDraft, type PendingWork } from "../waiting/waiting.rules.ts";
 import type { TaskItem, TaskKind } from "./task.rules.ts";
 
-const toItem = (kind: TaskKind, nomination: ListedNomination, now: Instant): TaskItem => ({
+/** Builds the fields that every task about a nomination has. */
+export const toItem = (kind: TaskKind, nomination: ListedNomination, now: Instant): TaskItem => ({
   kind,
   subjectId: nomination.id,
   name: nomination.nominee.name,
@@ -73,32 +75,6 @@ export const toSubmissionTasks = (
       href: "/submissions",
     }));
 
-/** Builds the task for a nomination that waits for a session which the person may open today. */
-export const toSessionTask = (
-  nomination: ListedNomination,
-  season: Season,
-  isForLeader: boolean,
-  now: Instant,
-): TaskItem => {
-  const { route, current, clusterId } = nomination;
-  const path = `/sessions/new?season=${season.id}&body=`;
-  const [kind, href]: [TaskKind, string] =
-    route[current]?.name === "council-vote"
-      ? ["councilSession", `${path}council`]
-      : clusterId === undefined
-        ? ["cluster", `/registry/clusters?year=${season.year}`]
-        : isForLeader
-          ? ["sessionForLeader", `${path}cluster&cluster=${clusterId}`]
-          : ["clusterSession", `${path}cluster`];
-  return {
-    ...toItem(kind, nomination, now),
-    href,
-    group: href,
-    isPassedOn: kind === "sessionForLeader",
-    stalledSince: kind === "cluster" ? nomination.since : undefined,
-  };
-};
-
 /** Builds the desk's tasks for decisions that it has to draft. */
 export const toDecisionTasks = (queue: readonly ListedNomination[], now: Instant): TaskItem[] =>
   queue
@@ -122,34 +98,49 @@ export const toSignatureTasks = (unfinished: readonly Decision[], now: Instant):
       due: signatureDeadline(decision, now).due,
     }));
 
-/** Builds one task per nomination with an unanswered objection. */
+/** Builds one task per nomination with an unanswered objection. An administrator gets those that passed on. */
 export const toObjectionTasks = (
   open: readonly Objection[],
   nominations: readonly Nomination[],
+  { isDesk }: Pick<StallScope, "isDesk">,
   now: Instant,
 ): TaskItem[] =>
-  [...Map.groupBy(open, ({ nominationId }) => nominationId)].map(([id, [oldest]]) => ({
-    kind: "objection",
-    subjectId: id,
-    name: nominations.find((nomination) => nomination.id === id)?.nominee.name ?? "",
-    href: `/desk/nominations/${id}/objections`,
-    listHref: "/desk",
-    stalledSince: oldest?.at,
-    due: oldest && objectionDeadline(oldest.at, now).due,
-  }));
+  [...Map.groupBy(open, ({ nominationId }) => nominationId)].flatMap(([id, [oldest]]) => {
+    if (!oldest) return [];
+    const { due, passesOn } = objectionDeadline(oldest.at, now);
+    if (!isDesk && !(passesOn && passesOn.at <= now)) return [];
+    return {
+      kind: "objection",
+      subjectId: id,
+      name: nominations.find((nomination) => nomination.id === id)?.nominee.name ?? "",
+      href: `/desk/nominations/${id}/objections`,
+      listHref: "/desk",
+      stalledSince: oldest.at,
+      due,
+      isPassedOn: !isDesk,
+    };
+  });
+
+type StallScope = {
+  readonly isDesk: boolean;
+  readonly isAdministrator: boolean;
+  /** The seats of the holder's organisation, if the sweep found the holder's seat vacant. */
+  readonly seats: readonly PersonRole[];
+};
 
 /**
  * Builds the task for a dossier that is stuck with someone else. A stall is as old as the last
- * sweep, so the nomination decides whether it is still overdue.
+ * sweep, so the nomination and the seats decide whether it still applies.
  */
 export const toStallTasks = (
-  { kind, since }: Stall,
+  stall: Stall,
   nomination: Nomination | undefined,
-  { isDesk, isAdministrator }: { readonly isDesk: boolean; readonly isAdministrator: boolean },
+  { isDesk, isAdministrator, seats }: StallScope,
   now: Instant,
 ): TaskItem[] => {
   const deadline = nomination && !isFrozen(nomination) && nominationDeadline(nomination, now);
   if (!deadline) return [];
+  const { kind, since } = stall;
   const toTask = (taskKind: TaskKind): TaskItem => ({
     ...toItem(taskKind, nomination, now),
     href: `/nominations/${nomination.id}`,
@@ -160,6 +151,12 @@ export const toStallTasks = (
   const isBlocked =
     ["adrift", "vacant", "recused", "unreached", "short"].includes(kind) ||
     (kind === "no-cluster" && !isDesk);
-  if (isBlocked) return [{ ...toTask("stalled"), stalledSince: since }];
-  return isDesk && deadline.isOverdue && deadline.party !== "desk" ? [toTask("overdue")] : [];
+  const isFilled = seats.some(
+    (seat) => seat.role === nomination.holder?.role && isInForce(seat, toLocalDate(now)),
+  );
+  if (isBlocked && !isFilled && isStallCurrent(stall, nomination))
+    return [{ ...toTask("stalled"), stalledSince: since }];
+  if (!isDesk || !deadline.isOverdue || deadline.party === "desk") return [];
+  if (isWithinGrace(nomination.wait?.remindedAt?.at(-1), now)) return [];
+  return [toTask("overdue")];
 };

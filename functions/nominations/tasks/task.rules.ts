@@ -62,7 +62,13 @@ export type Task = TaskItem & { readonly items: readonly TaskItem[] };
 
 /** Groups items into rows. What stands still comes first, longest first; then by deadline. */
 export const groupTasks = (items: readonly TaskItem[], now: Instant): readonly Task[] => {
-  const sorted = items.toSorted((a, b) => urgencyKey(a, now).localeCompare(urgencyKey(b, now)));
+  // The sweep and the vote queue can both report a dossier as stalled.
+  const unique = new Map(
+    items.map((item, index) => [item.kind === "stalled" ? item.subjectId : index, item]),
+  );
+  const sorted = [...unique.values()].toSorted((a, b) =>
+    urgencyKey(a, now).localeCompare(urgencyKey(b, now)),
+  );
   const groups = Map.groupBy(sorted, ({ kind, group = "" }) => `${kind} ${group}`);
   return [...groups.values()].flatMap((group) => {
     const [first] = group;

@@ -8,7 +8,7 @@ import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aDraft, stageRecordFor } from "../../../support/a-nomination.ts";
 import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { homeFixture } from "./home-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
@@ -129,6 +129,55 @@ describe("the home page", () => {
     expect(await deps.rows("desk")).toEqual(["Đôn đốc nơi đang giữ: HTX Số 1"]);
     for (const personId of ["desk", "lan", "hoa"])
       expect((await deps.home(personId)).text).toContain("Đã hết hạn thứ Năm, 20/10/2022");
+  });
+
+  it("sends the desk to the dossier when the council has too few members for a vote", async () => {
+    const { id } = await deps.waitAt(1, "council-vote");
+    const leaving = sampleRegistry.roles.filter(({ role }) => role === "council-member");
+    const roles = leaving.map((seat) => ({ ...seat, until: "2022-10-09" }));
+    await deps.importRegistryFile(RegistryFile.parse({ roles }));
+    const page = await deps.home("desk");
+    expect(page.headings.slice(1)).toEqual(["Gỡ vướng mắc: HTX Số 1"]);
+    expect(page.links[0]?.href).toBe(`/nominations/${id}`);
+  });
+
+  it("puts a vote that decided nothing before work that is on time", async () => {
+    await deps.waitAt(1, "appraisal", { due: "2022-10-12T16:59:59.999Z" });
+    const [at, to] = [deps.clock.now(), "2022-10-20T16:59:59.999Z"];
+    const wait = { extensions: [{ at, from: to, to, reason: "vote-undecided" as const }] };
+    await deps.waitAt(2, "council-vote", { wait });
+    expect((await deps.rows("desk"))[0]).toBe("Mở phiên bỏ phiếu của Hội đồng: HTX Số 2");
+  });
+
+  it("drops a stall as soon as the seat is filled or the dossier has moved", async () => {
+    const holder = { role: "reviewer", organisationId: "lm-dak-lak" } as const;
+    const waiting = [
+      await deps.waitAt(1, "province-review", { holder }),
+      await deps.waitAt(2, "province-review", { holder }),
+    ] as const;
+    const recordStalls = await createStallRecorder(deps)([]);
+    await recordStalls(
+      waiting.map((nomination) => ({
+        nomination,
+        stage: stageRecordFor(nomination, "review"),
+        adrift: false,
+      })),
+    );
+    expect(await deps.rows("desk")).toEqual(["Gỡ vướng mắc: 2 hồ sơ"]);
+    const [before] = waiting;
+    await deps.nominations.save({ before, after: { ...before, visit: 2 }, events: [] });
+    expect(await deps.rows("desk")).toEqual(["Gỡ vướng mắc: HTX Số 2"]);
+    const roles = [{ ...holder, personId: "khac", from: "2022-10-10" }];
+    await deps.importRegistryFile(RegistryFile.parse({ roles }));
+    expect(await deps.rows("desk")).toEqual([]);
+  });
+
+  it("gives an administrator an objection once the desk has stayed silent", async () => {
+    await deps.objectTo(await deps.waitAt(1, "appraisal"));
+    const row = "Trả lời ý kiến phản đối: HTX Số 1";
+    expect(await deps.rows("admin")).not.toContain(row);
+    deps.setNow("2022-10-20T03:00:00.000Z");
+    expect(await deps.rows("admin")).toContain(row);
   });
 
   it("shows the chairman the decisions to sign", async () => {
