@@ -84,11 +84,12 @@ type VisibleSeasonSessions = {
 
 /** Page size limits. */
 const seasonsPerPage = 3;
+const maxCurrentSeasons = 6;
 const sessionsPerPage = 50;
 
 /**
- * Loads a page of opened seasons, those with an open vote first and then the newest, each with the sessions that the viewer may see
- * (possibly none). `after` is the cursor: a season id, optionally followed by a dot and a cursor
+ * Loads a page of opened seasons, each with the sessions that the viewer may see (possibly none).
+ * Those with an open vote come first, then this year's, then the newest. `after` is the cursor: a season id, optionally followed by a dot and a cursor
  * within that season.
  */
 export const listVisibleSessions =
@@ -102,14 +103,20 @@ export const listVisibleSessions =
     ]);
     const isVoting = ({ id }: Season) =>
       Number(unfinished.some(({ seasonId, state }) => seasonId === id && state === "open"));
+    const year = Number(today.slice(0, 4));
+    const isCurrent = (season: Season) => Number(isVoting(season) > 0 || season.year === year);
     const all = seasons
       .filter(({ opens }) => opens <= today)
-      .toSorted((a, b) => isVoting(b) - isVoting(a));
+      .toSorted((a, b) => isVoting(b) - isVoting(a) || isCurrent(b) - isCurrent(a));
     const first = Math.max(
       0,
       all.findIndex(({ id }) => id === fromSeasonId),
     );
-    const size = Math.max(seasonsPerPage, all.slice(first).filter(isVoting).length);
+    const size = Math.max(
+      seasonsPerPage,
+      all.slice(first).filter(isVoting).length,
+      Math.min(maxCurrentSeasons, all.slice(first).filter(isCurrent).length),
+    );
     const pageSeasons = all.slice(first, first + size);
     const years = [...new Set(pageSeasons.map(({ year }) => year))];
     const [clusters, pages] = await Promise.all([

@@ -27,13 +27,13 @@ const startCouncilVote = async () => {
   await deps.nominate(1, "kon-tum", { award: "MERIT_CHAIR", route: [...route], holder });
   await deps.startVote(1, "council");
 };
-const addNewerSeasons = () =>
+const addNewerSeasons = (year = 2023) =>
   deps.importRegistryFile(
     RegistryFile.parse({
       seasons: [2, 3, 4].map((month) => ({
         ...sampleRegistry.seasons[1],
         id: `dot-xuat-${month}`,
-        year: 2023,
+        year,
         opens: `2022-0${month}-01`,
         closes: "2023-12-31",
       })),
@@ -59,10 +59,18 @@ it("a council member who lost her email can have her link resent from three page
   expect(await deps.rows("an-kon-tum")).toEqual([]);
 });
 
+it("the first page lists all of this year's seasons, so that none with waiting dossiers is hidden", async () => {
+  await deps.waitAt(1, "council-vote");
+  await addNewerSeasons(2022);
+  const { links } = parsePage(await listSessions(deps)(aSignedInRequest(signedInAs("desk"))));
+  expect(links.map(({ href }) => href)).toContain("/sessions/new?season=nam-2022&body=council");
+});
+
 it("the list does not deny a past session that is on its next page", async () => {
   await startCouncilVote();
   await deps.sessions.save({ ...(await deps.loadSession(1)), state: "cancelled" });
   await addNewerSeasons();
+  deps.setNow("2023-01-10T03:00:00.000Z");
   const [, list] = await memberPages();
   expect(list?.text).toContain("Các đợt xét ở trang này không có phiên");
 });
