@@ -7,10 +7,11 @@ export const linkProblemMessages = defineMessages({
     contact: (name: string, organisation: string) =>
       `Cần hỏi, hãy liên hệ ${name}, ${organisation}.`,
     contactDesk: "Cần hỏi, hãy liên hệ Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    findTasks: "Xem việc của tôi và xin đường dẫn mới",
     reasons: {
       expired: {
         title: "Đường dẫn này đã hết hạn",
-        next: "Thời hạn trả lời đã qua. Nếu vẫn cần ông/bà trả lời, sẽ có thư mới với đường dẫn mới.",
+        next: "Thời hạn trả lời đã qua. Nếu việc này vẫn chờ ông/bà, ông/bà có thể xin đường dẫn mới.",
       },
       resent: {
         title: "Đã có thư mới thay thư này",
@@ -63,10 +64,11 @@ export const linkProblemMessages = defineMessages({
     contact: (name: string, organisation: string) => `Questions? Ask ${name}, ${organisation}.`,
     contactDesk:
       "Questions? Ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    findTasks: "See my tasks and ask for a new link",
     reasons: {
       expired: {
         title: "This link has expired",
-        next: "The time to answer has passed. If your answer is still needed, you will receive an email with a new link.",
+        next: "The time to answer has passed. If your answer is still needed, you can ask for a new link.",
       },
       resent: {
         title: "A newer email has replaced this one",

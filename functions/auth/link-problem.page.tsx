@@ -1,3 +1,4 @@
+import { ButtonLink } from "../platform/components/button.tsx";
 import { HelpLine } from "../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
 import type { PageContext } from "../platform/pure/page-context.ts";
@@ -10,6 +11,9 @@ type Props = {
   /** Whom to contact. If undefined, the page names the appraisal desk's department. */
   readonly contact: { readonly name: string; readonly organisation: string } | undefined;
 };
+
+/** The task may still be open, and the newer email may be lost. */
+const replaceableReasons: readonly Props["why"][] = ["expired", "resent", "new-version"];
 
 /**
  * Explains why an emailed link no longer works, that recorded data is unchanged, and whom to
@@ -28,6 +32,11 @@ export const LinkProblemPage = ({
       title={title}
     >
       <PageHead title={title} lead={next} />
+      {replaceableReasons.includes(why) && (
+        <p>
+          <ButtonLink href="/sign-in">{messages.findTasks}</ButtonLink>
+        </p>
+      )}
       <p>{messages.unchanged}</p>
       <p>
         {contact ? messages.contact(contact.name, contact.organisation) : messages.contactDesk}{" "}

@@ -117,6 +117,9 @@ describe("an error page", () => {
       const page = html(<LinkProblemPage pageContext={pageContext} why={why} contact={contact} />);
       expect(page).toContain("không làm thay đổi gì");
       expect(page).toContain("bà &lt;Hoa&gt;, Liên minh");
+      expect(page.includes("xin đường dẫn mới</a>")).toBe(
+        ["expired", "resent", "new-version"].includes(why),
+      );
       expect(countHelpLinks(page)).toBe(2);
       expect(
         html(<LinkProblemPage pageContext={pageContext} why={why} contact={undefined} />),
