@@ -46,7 +46,7 @@ export const buildSignatureRequestEmails =
       ...signatureRequestEmail(
         { decision, season, to },
         `${publicUrl}/sign/${linkTokenPlaceholder}`,
-        { occasion, again: isReminder },
+        { occasion, again: isReminder, now: clock.now() },
       ),
       link: {
         ...signingSeat,

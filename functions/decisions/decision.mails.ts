@@ -1,9 +1,10 @@
 import { signatureDue } from "../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
+import type { Instant } from "../../schemas/primitives.ts";
 import type { Person, Season } from "../../schemas/registry.ts";
 import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
-import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { toLocalDate, formatLongDate } from "../../schemas/values/dates.ts";
 import { formatAwardeeCount } from "../nominations/letter/grant.rules.ts";
 import {
   formatDecisionNumber,
@@ -12,6 +13,7 @@ import {
 } from "../../schemas/rules/decision-number.rules.ts";
 import { decisionLabel } from "./decision-names.rules.ts";
 import { amendmentMessages } from "./amendment.mails.ts";
+import { deadlinePhrase } from "../platform/mails/deadline-phrase.rules.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -20,23 +22,24 @@ const messages = {
   season: "Đợt xét",
   honoured: "Được khen thưởng",
   due: "Hạn ký",
+  missed: (day: string) => `${day} (đã quá hạn)`,
   number: "Số",
   date: "Ngày ký",
   signer: "Người ký",
   asked: {
     subject: (due: string, award: string, count: string) =>
-      `Cần ký, hạn ${due}: Quyết định tặng ${award} cho ${count}`,
+      `Cần ký, ${due}: Quyết định tặng ${award} cho ${count}`,
     again: (due: string, award: string, count: string) =>
-      `Nhắc: cần ký, hạn ${due}: Quyết định tặng ${award} cho ${count}`,
-    amending: (due: string, name: string) => `Cần ký, hạn ${due}: ${name}`,
-    amendingAgain: (due: string, name: string) => `Nhắc: cần ký, hạn ${due}: ${name}`,
+      `Nhắc: cần ký, ${due}: Quyết định tặng ${award} cho ${count}`,
+    amending: (due: string, name: string) => `Cần ký, ${due}: ${name}`,
+    amendingAgain: (due: string, name: string) => `Nhắc: cần ký, ${due}: ${name}`,
     ask: "Ban Tổ chức cán bộ trình ông/bà ký quyết định dưới đây. Xin mở đường dẫn, đọc toàn văn dự thảo và danh sách, rồi ký.",
     late: "Quyết định dưới đây đang chờ chữ ký của ông/bà. Đường dẫn trong thư này thay cho đường dẫn trong thư trước.",
     button: "Xem dự thảo và ký",
     consequence:
       "Khi ông/bà ký, hệ thống cấp số và ngày, đóng dấu, ký số, lưu trữ quyết định và báo cho mọi người có liên quan.",
     silence:
-      "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Nếu chưa ký, không có gì được ban hành; quá hạn, hệ thống sẽ nhắc lại.",
+      "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Nếu chưa ký, không có gì được ban hành.",
   },
   decided: {
     subject: (number: string, award: string) => `Đã ban hành Quyết định số ${number}: ${award}`,
@@ -70,18 +73,25 @@ export type DecisionMailFacts = {
 export const signatureRequestEmail = (
   facts: DecisionMailFacts,
   link: string,
-  { occasion, again }: { readonly occasion: string; readonly again: boolean },
+  {
+    occasion,
+    again,
+    now,
+  }: { readonly occasion: string; readonly again: boolean; readonly now: Instant },
 ): Mail => {
   const { decision, to } = facts;
-  const due = toLocalDate(signatureDue(decision));
+  const due = signatureDue(decision);
+  const day = formatLongDate(toLocalDate(due), "vi");
   return buildDecisionEmail(
     "sign-asked",
     `sign-asked-${decision.id}-${occasion}-${to.id}`.slice(0, 120),
     facts,
-    signatureRequestSubject(decision, formatShortDate(due), again),
+    signatureRequestSubject(decision, deadlinePhrase(due, now), again),
     [
       paragraph(again ? messages.asked.late : messages.asked.ask),
-      decisionFactsBlock(facts, [{ label: messages.due, value: formatLongDate(due, "vi") }]),
+      decisionFactsBlock(facts, [
+        { label: messages.due, value: due < now ? messages.missed(day) : day },
+      ]),
       { kind: "button", label: messages.asked.button, url: link },
       paragraph(messages.asked.consequence),
       paragraph(messages.asked.silence),

@@ -3,8 +3,14 @@ import type { Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { Person } from "../../schemas/registry.ts";
 import { type MailBlock, renderMailBody, combineMailBodies } from "../platform/mails/mail-body.ts";
 import { addSeconds, toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
-import { awardName, paragraph } from "./nomination.mails.ts";
+import { paragraph } from "./nomination.mails.ts";
 import { taskMessages } from "./tasks/tasks.messages.ts";
+import {
+  digestSubject,
+  nominationLabel,
+  reminderSubject,
+  taskLine,
+} from "./waiting/digest-text.rules.ts";
 import type { DigestNews, DigestTask } from "./waiting/digest.rules.ts";
 import {
   pendingDueDate,
@@ -88,7 +94,7 @@ const buildPendingWorkMail = (facts: DigestInput): Mail => {
     id,
     kind: "daily",
     to: { personId: to.id, name: to.name, email: to.email },
-    subject: digestSubject(facts, count).slice(0, 200),
+    subject: digestSubject(waiting, news, now).slice(0, 200),
     ...renderMailBody([
       paragraph(`Kính gửi ông/bà ${to.name},`),
       ...(taskCount === 0
@@ -111,7 +117,7 @@ const buildPendingWorkMail = (facts: DigestInput): Mail => {
         ? []
         : [
             paragraph("Việc làm sau khi đăng nhập:"),
-            { kind: "list", items: tasks.map(({ title }) => title) } as const,
+            { kind: "list", items: tasks.map((task) => taskLine(task, now)) } as const,
           ]),
       reviews.length > 0 ? listButton(publicUrl) : signedInButton(`${publicUrl}/`),
       paragraph(
@@ -141,7 +147,7 @@ export const manualReminderMail = (
     id,
     kind: "reminder",
     to: { personId: to.id, name: to.name, email: to.email },
-    subject: reminderSubject(waiting).slice(0, 200),
+    subject: reminderSubject(waiting, now).slice(0, 200),
     ...renderMailBody([
       paragraph(`Kính gửi ông/bà ${to.name},`),
       paragraph("Ban Tổ chức cán bộ nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
@@ -158,15 +164,6 @@ export const manualReminderMail = (
     about: [waiting.length === 1 && first ? first.nomination.id : to.id],
     ...buildReviewerLink(to, reviews, now),
   };
-};
-
-const reminderSubject = (waiting: readonly PendingStage[]): string => {
-  const [first] = waiting;
-  if (!first) return "";
-  const due = formatDueDay(pendingDueDate(first));
-  return waiting.length === 1
-    ? `Nhắc, hạn ${due}: ${nominationLabel(first)}`
-    : `Nhắc, hạn gần nhất ${due}: ${waiting.length} hồ sơ`;
 };
 
 /** Returns the page where a signed-in user handles a pending stage. */
@@ -224,23 +221,6 @@ const buildReviewerLink = (
   };
 };
 
-const digestSubject = ({ waiting, news }: DigestInput, count: string): string => {
-  const { reviews, returned } = waiting;
-  const [first] = [...reviews, ...returned];
-  if (!first || news.late.length + news.due.length + news.fresh.length === 0)
-    return news.tasks[0]?.title ?? "";
-  const due = formatDueDay(pendingDueDate(first));
-  const action = reviews.length > 0 ? "Cần ý kiến" : "Cần bổ sung hồ sơ";
-  return reviews.length + returned.length === 1
-    ? `${action}, hạn ${due}: ${nominationLabel(first)}`
-    : `${action}, hạn gần nhất ${due}: ${reviews.length > 0 ? count : returned.length} hồ sơ`;
-};
-
-const formatDueDay = (due: Instant) => formatShortDate(toLocalDate(due));
-
-const nominationLabel = ({ nomination }: PendingStage) =>
-  `${nomination.nominee.name}, ${awardName(nomination)}`;
-
 const maxListedRows = 10;
 
 const buildListBlocks = (title: string, waiting: readonly PendingStage[]): MailBlock[] => {
@@ -255,4 +235,4 @@ const buildListBlocks = (title: string, waiting: readonly PendingStage[]): MailB
 };
 
 const formatRow = ({ first, people }: PendingRow) =>
-  `${nominationLabel(first)}${people > 1 ? `, cùng ${people - 1} người khác` : ""} – hạn ${formatDueDay(pendingDueDate(first))}`;
+  `${nominationLabel(first)}${people > 1 ? `, cùng ${people - 1} người khác` : ""} – hạn ${formatShortDate(toLocalDate(pendingDueDate(first)))}`;

@@ -1,4 +1,4 @@
-import { objectionDeadline } from "../../schemas/rules/deadline.rules.ts";
+import { nominationDeadline, objectionDeadline } from "../../schemas/rules/deadline.rules.ts";
 import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { ListedNomination, Nomination } from "../../schemas/nomination.ts";
 import type { Cluster, PersonRole, RoleName, Season } from "../../schemas/registry.ts";
@@ -196,7 +196,7 @@ const loadOverdueTasks = async ({
   const matches = (nomination: ListedNomination) =>
     (nomination.due ?? dueBefore) < dueBefore &&
     !isFrozen(nomination) &&
-    nomination.holder?.role !== "desk";
+    nominationDeadline(nomination, dueBefore)?.party !== "desk";
   const { items, next } = await nominations.listOpen(undefined, { matches, dueBefore });
   const [first] = items;
   if (!first) return [];

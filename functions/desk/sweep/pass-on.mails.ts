@@ -4,12 +4,14 @@ import type { Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { isFrozen } from "../../nominations/freeze.rules.ts";
 import {
   buildNominationMail,
   nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
   paragraph,
+  withoutDueDate,
 } from "../../nominations/nomination.mails.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 
@@ -36,6 +38,10 @@ export type PassOnNotice = {
   readonly due: Instant;
 };
 
+/** A dossier on hold has no deadline running; the missed one is the objection's. */
+const factsBlock = (context: NominationMailContext) =>
+  nominationFactsBlock(isFrozen(context.nomination) ? withoutDueDate(context) : context);
+
 const withSharedId = (mail: Mail, id: string): Mail => ({
   ...mail,
   id: `${id}-${mail.to.personId}`.slice(0, 120),
@@ -55,7 +61,7 @@ export const passedOnMail = (
       `Hồ sơ chậm, đã chuyển người khác xử lý: ${context.nomination.nominee.name}`,
       [
         paragraph(`${nominatorTexts[party](formatDay(due))} Ông/bà không cần làm gì thêm.`),
-        nominationFactsBlock(context),
+        factsBlock(context),
         nominationPageButton(context, "Xem hồ sơ"),
       ],
     ),
@@ -74,7 +80,7 @@ export const takeOverMail = (context: NominationMailContext, { id, due }: PassOn
         paragraph(
           "Hồ sơ dưới đây đã quá hạn và người được giao chưa làm. Với vai trò quản trị viên, ông/bà có thể chuyển nơi khác thẩm định, mở phiên bỏ phiếu, lập quyết định hoặc trả lời ý kiến phản đối. Các hồ sơ cùng chờ việc này có trong danh sách.",
         ),
-        nominationFactsBlock(context),
+        factsBlock(context),
         { kind: "button", label: "Mở danh sách hồ sơ", url: `${context.publicUrl}/desk` },
       ],
     ),

@@ -78,7 +78,8 @@ describe("requesting a signature", () => {
     const toChairman = mailsAbout(id).filter(({ kind }) => kind === "sign-asked");
     expect(toChairman.map(({ subject }) => subject.slice(0, 24))).toEqual([
       "Cần ký, hạn 24/11/2022: ",
-      ...Array<string>(3).fill("Nhắc: cần ký, hạn 24/11/"),
+      "Nhắc: cần ký, hạn 24/11/",
+      ...Array<string>(2).fill("Nhắc: cần ký, quá hạn 24"),
     ]);
   });
 
