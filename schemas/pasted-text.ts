@@ -29,6 +29,16 @@ export const replaceWordSymbols = (text: string): string =>
     .replace(wordBullets, "•")
     .replace(listMarker, "$1•");
 
+/** Word's second-level bullet is the letter o in Courier, followed by a tab. */
+const letterBullet = /^([^\S\n]*)o(?=\t)/gmu;
+
+/** Spaces cannot keep a row's cells apart if one is empty, or if a figure is grouped by spaces. */
+const needsCellBorders = (row: string): boolean =>
+  /\d\t{2,}\d/u.test(row) || (/\d\t\d/u.test(row) && /\d[ \u00a0\u202f]\d{3}(?!\d)/u.test(row));
+
+const drawCellBorders = (row: string): string =>
+  needsCellBorders(row) ? row.replaceAll("\t", " | ") : row;
+
 /** CR, VT (Word's Shift+Enter), FF, NEL and the Unicode line and paragraph separators. */
 const lineBreak = /\r\n|[\r\v\f\u0085\u2028\u2029]/gu;
 
@@ -43,5 +53,7 @@ const invisibleBetweenDigits = /(?<=\d)\p{Default_Ignorable_Code_Point}+(?=\d)/g
 export const normalizeSeparators = (text: string): string =>
   text
     .replace(lineBreak, "\n")
+    .replace(letterBullet, "$1•")
+    .replace(/.+/gu, drawCellBorders)
     .replace(invisibleBetweenDigits, (run) => (invisibleSpace.test(run) ? " " : run))
     .replace(/[^\P{Cc}\n]|[\p{Zs}\u2800]/gu, " ");

@@ -114,6 +114,41 @@ it.each([
   },
 );
 
+it.each([
+  { path: "/join", name: "unit" },
+  { path: "/stand-in", name: "name" },
+  { path: "/units/htx-nam-yang/earlier-awards", name: "issuer" },
+])(
+  "shows $path filled in on Back after a lost connection, without script",
+  async ({ path, name }) => {
+    await using visit = await openBrowserPage(browser, host.url, {
+      ...(path !== "/join" && { as: officerOf("htx-nam-yang") }),
+      javaScriptEnabled: false,
+    });
+    await visit.page.goto(path);
+    await visit.page.locator(`#${name}`).fill("Ia Dêr");
+    await loseConnection(visit.page);
+    expect(await valueOf(visit.page, name)).toBe("Ia Dêr");
+  },
+);
+
+it("does not join a pasted column of figures into one number", async () => {
+  await using visit = await openBrowserPage(browser, host.url, {
+    as: officerOf("htx-dan-len-quy-anh"),
+  });
+  const { page } = visit;
+  const report = await startReport(page);
+  await page.locator("#about").fill("120\n350\n");
+  await page.keyboard.press("Control+A");
+  await page.keyboard.press("Control+X");
+  await page.goto(`${report}?part=figures`);
+  await page.locator("#members").clear();
+  await page.keyboard.press("Control+V");
+  await submit(page);
+  expect(await valueOf(page, "members")).toBe("120; 350");
+  expect(await page.locator("#members").getAttribute("aria-invalid")).toBe("true");
+});
+
 it("restores a draft after a closed tab, beside text saved since, until it is discarded or its owner signs out", async () => {
   const officer = officerOf("htx-van-tai-dien-hong");
   await using visit = await openBrowserPage(browser, host.url, { as: officer });

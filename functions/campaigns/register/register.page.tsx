@@ -54,6 +54,7 @@ export const PledgeFormPage = (props: Props) => {
         form={form}
         action={pagePathname(pageContext)}
         submitLabel={messages.sign}
+        draftChoices
       >
         <FormField form={form} name="titles" />
         <h2>{messages.targets}</h2>

@@ -42,9 +42,7 @@ export const DescribeNominationPage = (props: Props) => {
   const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
     slot === undefined || isGeneratedSlot(slot) ? [reason] : [],
   );
-  // If a POST to the page's own URL fails, Chromium replaces the history entry, and Back skips the form.
-  const path = `/nominations/${nomination.id}/details`;
-  const action = pageContext.path === path ? `${path}?part=${part}` : path;
+  const action = `/nominations/${nomination.id}/details`;
   return (
     <Layout pageContext={pageContext} title={title}>
       <FormProblems form={form} />

@@ -151,7 +151,7 @@ const ApprovalForm = ({ pageContext, content, first, form, asksConsent }: Props)
   const ticked = form.input.getAll("approve");
   const pendingListUrl = pendingReviewsUrl(pageContext);
   return (
-    <Form pageContext={pageContext} form={form}>
+    <Form pageContext={pageContext} form={form} draftChoices>
       <p>
         <a href={ticked.length === 0 ? `${pagePathname(pageContext)}?ticked=all` : "#agree"}>
           {ticked.length === 0 ? messages.tickAll : messages.toButton}

@@ -1,6 +1,6 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { Button } from "../../platform/components/button.tsx";
+import { SubmitScope, Button } from "../../platform/components/button.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
@@ -43,7 +43,9 @@ export const ObjectionFormPage = ({ pageContext, nomination, unit, form }: Props
         <FormFields form={form} />
         <p>{messages.seen}</p>
         <div class="acts">
-          <Button>{messages.act}</Button>
+          <SubmitScope pageContext={pageContext} action={pagePathname(pageContext)}>
+            <Button>{messages.act}</Button>
+          </SubmitScope>
           <a href="/nominees">{messages.back}</a>
         </div>
       </form>

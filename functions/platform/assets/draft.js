@@ -34,14 +34,14 @@
   };
 
   const isChoice = ({ type }) => type === "radio" || type === "checkbox";
-  /** Groups a form's controls by name. Codes are left out, and choices unless the form opts in. */
+  /** Groups a form's controls by name. Codes and verdicts are left out, and choices unless the form opts in. */
   const controlsOf = (form) => {
     const withChoices = form.matches(".ballot, [data-draft-choices]");
     const groups = new Map();
     for (const control of form.querySelectorAll("input, textarea, select")) {
       const { name, type } = control;
       if (/^(hidden|file|password)$/.test(type) || /^(|code|consent)$/.test(name)) continue;
-      if (withChoices || !isChoice(control))
+      if (!isChoice(control) || (withChoices && name !== "answer"))
         groups.set(name, [...(groups.get(name) ?? []), control]);
     }
     return groups;
@@ -132,6 +132,14 @@
     );
     return groups.size > 0;
   };
+
+  // A one-line field would join a pasted column with spaces, which makes 120 and 350 one number.
+  addEventListener("paste", (event) => {
+    const text = event.clipboardData.getData("text").trim();
+    if (event.target.type !== "text" || !/\d\s*\n\s*\d/.test(text)) return;
+    event.preventDefault();
+    document.execCommand("insertText", false, text.replaceAll(/\r?\n/g, "\t"));
+  });
 
   document.querySelector("form[action='/sign-out']")?.addEventListener("submit", () => {
     for (const id of idsStartingWith("")) localStorage.removeItem(prefix + id);

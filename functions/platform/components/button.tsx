@@ -1,4 +1,5 @@
-import type { Child } from "hono/jsx";
+import { type Child, createContext, useContext } from "hono/jsx";
+import type { PageContext } from "../pure/page-context.ts";
 
 /**
  * A button's style. Use `primary` once per page, `agree` to approve or vote, and `danger` for
@@ -14,9 +15,39 @@ type Props = {
   readonly children?: Child;
 };
 
+const SubmitUrl = createContext<string | undefined>(undefined);
+
+type SubmitScopeProps = {
+  readonly pageContext: PageContext;
+  readonly action: string;
+  readonly children?: Child;
+};
+
+/**
+ * Wraps the content of a form. If a POST to the page's own URL fails, Chromium replaces the history
+ * entry, and Back skips the filled-in form. So its buttons post to another spelling of that URL.
+ */
+export const SubmitScope = ({
+  pageContext: { path, postedForm },
+  action,
+  children,
+}: SubmitScopeProps) => (
+  <SubmitUrl.Provider
+    value={action === path && !postedForm ? path + (path.includes("?") ? "&" : "?") : undefined}
+  >
+    {children}
+  </SubmitUrl.Provider>
+);
+
 /** A submit button. Its label names the action ("Trả lại hồ sơ"), never "OK". */
 export const Button = ({ kind = "primary", name, value, children }: Props) => (
-  <button class={`button ${kind}`} type="submit" name={name} value={value}>
+  <button
+    class={`button ${kind}`}
+    type="submit"
+    name={name}
+    value={value}
+    formaction={useContext(SubmitUrl)}
+  >
     {children}
   </button>
 );

@@ -2,14 +2,14 @@ import type { Child } from "hono/jsx";
 import type { PageContext } from "../pure/page-context.ts";
 import type { FormState } from "../forms/form.rules.ts";
 import { VersionField } from "../forms/form.page.tsx";
-import { Button, type ButtonKind } from "./button.tsx";
+import { Button, type ButtonKind, SubmitScope } from "./button.tsx";
 import { CsrfField } from "./field.tsx";
 
 type Props = {
   readonly pageContext: PageContext;
   /** The form whose fields are the children. Needed if it edits stored values. */
   readonly form?: FormState;
-  /** Includes radio buttons and checkboxes in the draft. Not for a form that signs or agrees. */
+  /** Includes radio buttons and checkboxes in the draft. A consent box and a verdict named `answer` stay out. */
   readonly draftChoices?: boolean;
   /** The URL that the form posts to. */
   readonly action: string;
@@ -54,14 +54,16 @@ export const ConfirmStep = ({
     )}
     {children}
     <div class="acts">
-      <Button kind={kind} {...(preview && { name: "step", value: preview.step })}>
-        {submitLabel}
-      </Button>
-      {preview && (
-        <Button kind="secondary" name="step" value="edit">
-          {preview.edit}
+      <SubmitScope pageContext={pageContext} action={action}>
+        <Button kind={kind} {...(preview && { name: "step", value: preview.step })}>
+          {submitLabel}
         </Button>
-      )}
+        {preview && (
+          <Button kind="secondary" name="step" value="edit">
+            {preview.edit}
+          </Button>
+        )}
+      </SubmitScope>
       {back !== undefined && <a href={back.href}>{back.label}</a>}
     </div>
   </form>

@@ -1,6 +1,7 @@
 import type { Child } from "hono/jsx";
 import { type Language, LocalDate } from "../../../schemas/primitives.ts";
 import { convertLegacyFont } from "../../../schemas/values/legacy-fonts.ts";
+import { SubmitScope } from "../components/button.tsx";
 import { CheckboxGroup, RadioGroup } from "../components/choices.tsx";
 import {
   CheckboxField,
@@ -25,7 +26,7 @@ type FormProps = StateProps & {
   /** The default is the page's own path. */
   readonly action?: string;
   readonly class?: string;
-  /** Includes radio buttons and checkboxes in the draft. Not for a form that signs or agrees. */
+  /** Includes radio buttons and checkboxes in the draft. A consent box and a verdict named `answer` stay out. */
   readonly draftChoices?: boolean;
   readonly children?: Child;
 };
@@ -34,20 +35,22 @@ type FormProps = StateProps & {
 export const Form = ({
   pageContext,
   form,
-  action,
+  action = pagePathname(pageContext),
   class: className,
   draftChoices = false,
   children,
 }: FormProps) => (
   <form
     method="post"
-    action={action ?? pagePathname(pageContext)}
+    action={action}
     class={className}
     data-draft-choices={draftChoices ? "" : undefined}
   >
     <CsrfField pageContext={pageContext} />
     <VersionField form={form} />
-    {children}
+    <SubmitScope pageContext={pageContext} action={action}>
+      {children}
+    </SubmitScope>
   </form>
 );
 

@@ -30,13 +30,17 @@ const monthNames = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
 
 /**
  * Reads a date, day first: `5/3/2022`, `05-03-2022`, `05032022`, `ngày 5 tháng 3 năm 2022`, `5 March
- * 2022` or `2022-03-05`. A two-digit year and a month-first date are queried.
+ * 2022` or `2022-03-05`. A weekday, a letter's place name and Excel's `00:00` are ignored. A two-digit
+ * year and a month-first date are queried.
  */
 export const readDate = (text: string): Reading => {
   const numeric = normalise(text)
     .replace(/^(?:thứ \S+|chủ nhật|[a-z]+day),? /u, "")
+    .replace(/^\D+, (?=ngày )/u, "")
+    .replace(/ 0?0:00(?::00)?$/u, "")
+    .replace(/(?<=\d)(?:st|nd|rd|th)(?=,? )/u, "")
     .replace(/^([a-z]{3,9}) (\d{1,2}),? /u, "$2 $1 ")
-    .replaceAll(/ng[àa]y|th[áa]ng|n[ăa]m/gu, " ")
+    .replaceAll(/ng[àa]y|m[ùồ]ng|th[áa]ng|thg|n[ăa]m/gu, " ")
     .replace(/[a-z]{3,9}/u, (name) => String(monthNames.indexOf(name.slice(0, 3)) + 1))
     .trim()
     .replace(/^(\d\d)(\d\d)(\d{4})$/u, "$1/$2/$3");
@@ -51,6 +55,9 @@ export const readDate = (text: string): Reading => {
 
 const maxEmailInputChars = 1000;
 
+/** A full stop that is not part of the address: after a list number, a title or a whole domain. */
+const fullStopPattern = /(?<=^(?:\d+|mrs?|ms|dr|ts|ths)|@\S+\.(?:vn|com(?! ?\. ?vn))) ?\. /gu;
+
 /**
  * Reads an email address, also when it is pasted as `Hoa <Hoa@htx.vn>` or `mailto:hoa@htx.vn`, or has
  * a keyboard's space after a dot. Several addresses, and slips such as `gmail.con`, are queried.
@@ -60,6 +67,7 @@ export const readEmail = (text: string): Reading => {
   const addresses = normalise(text)
     .replaceAll("mailto:", "")
     .replaceAll(/ ?@ ?/gu, "@")
+    .replaceAll(fullStopPattern, " ")
     .replaceAll(/(?<=[a-z\d]) ?\. ?(?=[a-z\d])/gu, ".")
     .replace(/,(?=(?:com|vn)$)/u, ".")
     .replace(/^[^<@]*<([^<>]*)>[.,;]?$/u, "$1")
@@ -71,7 +79,9 @@ export const readEmail = (text: string): Reading => {
   // In `nguyen hoa@htx.vn` the first word may belong to the address.
   if (value === undefined || valid.length > 1 || addresses.some((word) => word !== value))
     return suggest(valid);
-  const corrected = value.replace(/\.(?:con|cmo|comm|vom)$/u, ".com");
+  const corrected = value
+    .replace(/\.(?:con|cmo|comm|vom)$/u, ".com")
+    .replace(/@(?:(?:gmial|gamil|gmai|gmal|gmaill|gnail)\.com|gmail\.co)$/u, "@gmail.com");
   return corrected === value ? { kind: "value", value } : suggest([corrected]);
 };
 
@@ -87,7 +97,7 @@ const toPhone = (text: string): string | undefined => {
  * `0912345678`, or `+…` for another country. Several numbers are queried.
  */
 export const readPhone = (text: string): Reading => {
-  const input = normalise(text).replace(/^(?:tel|s?đt|điện thoại)[:. ]*/u, "");
+  const input = normalise(text).replace(/^(?:tel|s?đt|dđ|di động|(?:số )?điện thoại)[:. ]*/u, "");
   const value = toPhone(input);
   if (value !== undefined) return { kind: "value", value };
   return suggest(input.split(/[,;/]| - | hoặc | or /u).map(toPhone));

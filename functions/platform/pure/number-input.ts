@@ -54,7 +54,9 @@ export const fieldForUnit = (unit: string): NumberField => {
  * become `120 350`.
  */
 export const normaliseNumberInput = (formInput: string): string =>
-  Line.parse(formInput.trim().replace(/(?<=\d) *[\p{Cc}\u2028\u2029][\s\p{Cc}]*(?=\d)/gu, "; "));
+  Line.parse(formInput.trim().replace(cellGapPattern, "; "));
+
+const cellGapPattern = /(?<=\d)(?: *[\p{Cc}\u2028\u2029][\s\p{Cc}]*| {2,})(?=\d)/gu;
 
 /**
  * An amount this large without a unit may have been entered in đồng rather than millions. Rates,
@@ -166,6 +168,7 @@ const parseUnit = (suffix: string, field: NumberField): Unit | undefined => {
     return isKnownUnit ? { exponent: 0, remainder: 0, whole: false } : undefined;
   }
   const { exponent, rest } = splitScale(suffix);
+  if (exponent !== undefined && spokenDigitPattern.test(rest)) return undefined;
   if (field.kind === "count") {
     return amountModifierPattern.test(rest)
       ? undefined
@@ -187,11 +190,14 @@ const parseUnit = (suffix: string, field: NumberField): Unit | undefined => {
 const currencyPattern = /^(?:đồng|dong|vnđ|vnd|đ|d|₫)?\.?(?: ?\/\D+| ?(?:một|mỗi) \D+)?$/u;
 
 /**
- * Matches a suffix that changes the amount and so cannot be ignored: a digit, "and a half", a scale
- * or a foreign currency.
+ * Matches a suffix that changes the amount and so cannot be ignored: a digit, "and a half", a scale,
+ * a percentage, "loss" or a foreign currency.
  */
 const amountModifierPattern =
-  /[\d$€]|(?<!\p{L})(?:rưỡi|tỷ|tỉ|triệu|nghìn|ngàn|usd|đô|eur|euro)(?!\p{L})/u;
+  /[\d$€%]|(?<!\p{L})(?:rưỡi|ruoi|tỷ|tỉ|triệu|vạn|nghìn|ngàn|trăm|chục|lỗ|âm|usd|đô|eur|euro)(?!\p{L})/u;
+
+/** Matches the digit that speech puts after a scale: `2 tỷ hai` is 2.2 billion. */
+const spokenDigitPattern = /^(?:mốt|một|hai|ba|bốn|tư|năm|sáu|bảy|tám|chín)(?: đồng| người)?\.?$/u;
 
 const scalePatterns: readonly (readonly [RegExp, number])[] = [
   [/^(?:t[ỷỉyi]|billion)(?!\p{L})/u, 9],

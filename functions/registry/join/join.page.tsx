@@ -1,4 +1,4 @@
-import { Button } from "../../platform/components/button.tsx";
+import { SubmitScope, Button } from "../../platform/components/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
@@ -21,7 +21,9 @@ export const JoinPage = ({ pageContext, form }: Props) => {
         <FormFields form={form} names={["unit", "registrationNumber", "province", "place"]} />
         <h2>{messages.aboutYou}</h2>
         <FormFields form={form} names={["name", "position", "email", "phone"]} />
-        <Button>{messages.next}</Button>
+        <SubmitScope pageContext={pageContext} action="/join">
+          <Button>{messages.next}</Button>
+        </SubmitScope>
       </form>
     </Layout>
   );

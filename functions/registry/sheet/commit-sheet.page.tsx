@@ -1,19 +1,22 @@
 import type { RegistryImport } from "../../../schemas/registry-sheet.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { TypedTexts } from "../../platform/components/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TableNotes } from "../../platform/components/spreadsheet.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { commitSheetForm } from "./commit-form.rules.ts";
 import { maxOfficersNotified, sheetMessages } from "./sheet.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
   readonly sheet: RegistryImport;
-  /** The entered reason; set only if it is invalid. */
-  readonly reason?: string;
+  /** The posted form, if it is invalid. */
+  readonly form?: FormState;
   /** True if the registry has changed since the spreadsheet was validated. */
   readonly stale?: boolean;
 };
@@ -21,20 +24,25 @@ type Props = {
 const countKeys = ["added", "corrected", "ended", "unchanged", "officers"] as const;
 
 /** Renders the summary of a spreadsheet import, before or after it is committed. */
-export const CommitSheetPage = ({ pageContext, sheet, reason, stale = false }: Props) => {
+export const CommitSheetPage = ({
+  pageContext,
+  sheet,
+  form = commitSheetForm(pageContext.language).blank(),
+  stale = false,
+}: Props) => {
   const { language } = pageContext;
   const messages = sheetMessages[language];
   const { counts, ending, tells } = sheet;
   const isDone = sheet.state === "counted";
   const hasNoChanges = counts.added + counts.corrected + counts.ended === 0;
-  const errors = reason === undefined ? [] : [{ field: "reason", message: messages.reasonError }];
   const title = isDone ? messages.done : messages.previewTitle;
   return (
     <Layout pageContext={pageContext} title={title}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       {stale && (
         <Notice kind="warning" title={messages.staleTitle}>
           <p>{messages.staleNext}</p>
+          <TypedTexts language={language} form={pageContext.postedForm} />
         </Notice>
       )}
       <PageHead title={title} lead={isDone ? messages.doneNext : messages.previewLead} />
@@ -66,15 +74,7 @@ export const CommitSheetPage = ({ pageContext, sheet, reason, stale = false }: P
           submitLabel={messages.write}
           back={{ href: "/registry/sheet", label: messages.again }}
         >
-          <TextField
-            language={language}
-            name="reason"
-            label={messages.reason}
-            hint={messages.reasonHint}
-            value={reason}
-            errors={errors}
-            maxlength={500}
-          />
+          <FormFields form={form} />
         </ConfirmStep>
       )}
     </Layout>

@@ -1,4 +1,4 @@
-import { Id, Line } from "../../../schemas/primitives.ts";
+import { Id } from "../../../schemas/primitives.ts";
 import type { RegistryImport } from "../../../schemas/registry-sheet.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -6,6 +6,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { managerActor, loadManagedProvinces } from "../managed-provinces.ts";
+import { commitSheetForm } from "./commit-form.rules.ts";
 import { CommitSheetPage, SheetProgressPage } from "./commit-sheet.page.tsx";
 
 /**
@@ -38,9 +39,10 @@ export const commitSheet =
       return { ...reply, headers: { ...reply.headers, refresh: "1" } };
     }
     if (method === "GET") return htmlReply(CommitSheetPage({ pageContext, sheet }));
-    const reason = Line.parse(form.get("reason") ?? "");
-    if (reason.length < 5 || reason.length > 500)
-      return htmlReply(CommitSheetPage({ pageContext, sheet, reason }), 422);
+    const parsed = commitSheetForm(pageContext.language).parse(form);
+    if (!parsed.values)
+      return htmlReply(CommitSheetPage({ pageContext, sheet, form: parsed }), parsed.status);
+    const { reason } = parsed.values;
     try {
       await registrySheets.commit(sheet, {
         kind: "listed",

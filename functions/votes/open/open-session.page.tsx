@@ -51,7 +51,7 @@ export const OpenSessionPage = (props: Props) => {
           {messages.empty}
         </p>
       ) : (
-        <Form pageContext={pageContext} form={form} action={pageContext.path}>
+        <Form pageContext={pageContext} form={form} action={pageContext.path} draftChoices>
           <input type="hidden" name="id" value={formId} />
           <FormFields form={form} names={["title", "nominations", "keptReason"]} />
           <IneligibleNominationList language={language} ineligible={ineligible} />

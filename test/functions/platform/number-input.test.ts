@@ -55,6 +55,8 @@ describe("a number field", () => {
     ["3 trăm triệu", 300],
     ["3 tỷ đồng (ước tính)", 3_000],
     ["500k", 0.5],
+    ["5 tỷ năm nay", 5_000],
+    ["2 tỷ một năm", 2_000],
     ["7,5 triệu đồng/người/tháng", 7.5],
     ["7,5 trđ", 7.5],
     ["1.200.000.000 đ", 1_200],
@@ -76,6 +78,10 @@ describe("a number field", () => {
     "12 35",
     "1 tỷ 2",
     "1 tỷ rưỡi",
+    "2 tỷ hai",
+    "3 triệu tư",
+    "12 tỷ (lỗ)",
+    "120  350",
     "5 triệu USD",
     "1e3",
     "1,2,3",
@@ -99,6 +105,10 @@ describe("a number field", () => {
       );
     },
   );
+
+  it.each(["2 vạn", "3 chục người", "45%", "2 nghìn hai"])("rejects the count %j", (formInput) => {
+    expect(parseNumber(formInput, { kind: "count" })).toEqual({ kind: "invalid" });
+  });
 
   it("converts to the field's unit and rejects other units", () => {
     expect(parseNumber("500 triệu", fieldForUnit("tỷ đồng"))).toMatchObject({ value: 0.5 });

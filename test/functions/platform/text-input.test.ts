@@ -52,6 +52,8 @@ describe("pasted text", () => {
 
   it.each([
     ["a table", "2021\t120\t35\r\n2022\t140\t41", "2021 120 35\n2022 140 41"],
+    ["a row of grouped figures", "2021\t1 200\t350", "2021 | 1 200 | 350"],
+    ["Word's second-level bullet", "\uf0b7\tmột\no\thai\no ép", "• một\n• hai\no ép"],
     ["every kind of line break", "a\vb\fc\u0085d\u2028e\u2029f", "a\nb\nc\nd\ne\nf"],
     [
       "Word's bullets",
@@ -65,14 +67,18 @@ describe("pasted text", () => {
     expect(Line.parse(formInput)).toBe(expected.replaceAll("\n", " "));
   });
 
+  it("keeps the column of a figure that follows an empty cell", () => {
+    expect(Prose.parse("2021\t\t35")).toBe("2021 |  | 35");
+  });
+
   it("keeps numbers separate, whatever character is between them", () => {
     const gap = fc.string({ unit: fc.constantFrom(...separators), minLength: 1, maxLength: 3 });
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(), gap), { minLength: 1 }), (cells) => {
         const formInput = cells.map(([figure, after]) => `${figure}${after}`).join("");
         const figures = cells.map(([figure]) => String(figure));
-        expect(Prose.parse(formInput).split(/[ \n]+/u)).toEqual(figures);
-        expect(Line.parse(formInput).split(" ")).toEqual(figures);
+        expect(Prose.parse(formInput).split(/[ |\n]+/u)).toEqual(figures);
+        expect(Line.parse(formInput).split(/(?: \|)* /u)).toEqual(figures);
       }),
       seeded,
     );
