@@ -4,6 +4,8 @@
  */
 const replaceHistoryEntry = () => history.replaceState(null, "", location.href);
 addEventListener("formdata", replaceHistoryEntry);
+// For leaving by the address bar, or by opening an emailed link in the same tab.
+addEventListener("beforeunload", replaceHistoryEntry);
 addEventListener("click", ({ target }) => {
   if (target.closest("a")) replaceHistoryEntry();
 });

@@ -5,7 +5,7 @@ export const assetPaths = {
   stylesheet: "/assets/stylesheet.5d1bc05f557a.css",
   upload: "/assets/upload.f2712e5f0069.js",
   compare: "/assets/compare.ebff311a1b0d.js",
-  back: "/assets/back.df855bb974ce.js",
+  back: "/assets/back.e9ad3fce9875.js",
   draft: "/assets/draft.43d471579e46.js",
   passkey: "/assets/passkey.467c4a71da14.js",
   viewer: "/assets/viewer.e7d414cdbe59.js",
