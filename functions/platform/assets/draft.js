@@ -138,7 +138,10 @@
     const text = event.clipboardData.getData("text").trim();
     if (event.target.type !== "text" || !/\d\s*\n\s*\d/.test(text)) return;
     event.preventDefault();
-    document.execCommand("insertText", false, text.replaceAll(/\r?\n/g, "\t"));
+    const input = event.target;
+    const cells = text.replaceAll(/\r?\n/g, "\t");
+    input.setRangeText(cells, input.selectionStart, input.selectionEnd, "end");
+    input.dispatchEvent(new Event("input", { bubbles: true }));
   });
 
   document.querySelector("form[action='/sign-out']")?.addEventListener("submit", () => {

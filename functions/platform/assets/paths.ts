@@ -6,7 +6,7 @@ export const assetPaths = {
   upload: "/assets/upload.f2712e5f0069.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",
-  draft: "/assets/draft.43d471579e46.js",
+  draft: "/assets/draft.7e25a2e1a448.js",
   passkey: "/assets/passkey.467c4a71da14.js",
   viewer: "/assets/viewer.e7d414cdbe59.js",
   icon: "/assets/icon.aada8e02ac8a.svg",
