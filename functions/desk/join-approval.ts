@@ -22,10 +22,11 @@ export const buildJoinApprovalEmails =
   async (unit: Organisation, requester: Person, occasion: string): Promise<Mail[]> => {
     const { joining } = unit;
     if (!joining) return [];
-    const late = joining.due < deps.clock.now();
+    const now = deps.clock.now();
+    const late = joining.due < now;
     const link = `${deps.publicUrl}/unit/${linkTokenPlaceholder}`;
     return (await loadJoinApprovers(deps, unit, requester, late)).map(({ person, role }) => ({
-      ...joinRequestEmail({ unit, joining, asker: requester }, person, { link, occasion, late }),
+      ...joinRequestEmail({ unit, joining, asker: requester }, person, { link, occasion, now }),
       link: {
         purpose: "unit",
         subjectId: unit.id,

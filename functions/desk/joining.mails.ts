@@ -1,8 +1,10 @@
 import type { JoinRecord } from "../../schemas/joining.ts";
 import type { Mail } from "../../schemas/mail.ts";
+import type { Instant } from "../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../schemas/registry.ts";
+import { deadlinePhrase } from "../platform/mails/deadline-phrase.rules.ts";
 import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
-import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { toLocalDate, formatLongDate } from "../../schemas/values/dates.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -13,8 +15,8 @@ const messages = {
   asker: "Người đăng ký",
   phone: "Điện thoại",
   asked: {
-    subject: (until: string, unit: string) =>
-      `Cần xác nhận, hạn ${until}: ${unit} muốn dùng Suy Tôn`,
+    subject: (deadline: string, unit: string) =>
+      `Cần xác nhận, ${deadline}: ${unit} muốn dùng Suy Tôn`,
     body: "Hợp tác xã dưới đây chưa có trong danh bạ và tự đăng ký để nộp hồ sơ khen thưởng. Ông/bà được hỏi vì đang phụ trách tỉnh này. Địa chỉ thư của người đăng ký đã được kiểm tra; những điều còn lại do người đó tự khai, xin đối chiếu hoặc gọi điện hỏi.",
     late: "Đơn này đã quá hạn trả lời, nên Ban Tổ chức cán bộ cũng được hỏi.",
     button: "Xem và trả lời",
@@ -70,10 +72,9 @@ type JoinRequestFacts = {
 export const joinRequestEmail = (
   { unit, joining, asker }: JoinRequestFacts,
   to: Person,
-  options: { readonly link: string; readonly occasion: string; readonly late: boolean },
+  options: { readonly link: string; readonly occasion: string; readonly now: Instant },
 ): Mail => {
   const { subject, body, late, button, silence } = messages.asked;
-  const until = toLocalDate(joining.due);
   const { registrationNumber, province, place } = unit;
   const rows = [
     { label: messages.unit, value: unit.name },
@@ -85,10 +86,14 @@ export const joinRequestEmail = (
   const id = `unit-asked-${unit.id}-${joining.version}-${options.occasion}`;
   return buildEmail(
     to,
-    { id, kind: "unit-asked", subject: subject(formatShortDate(until), unit.name) },
+    {
+      id,
+      kind: "unit-asked",
+      subject: subject(deadlinePhrase(joining.due, options.now), unit.name),
+    },
     [
       paragraph(body),
-      ...(options.late ? [paragraph(late)] : []),
+      ...(joining.due < options.now ? [paragraph(late)] : []),
       { kind: "facts", rows },
       { kind: "button", label: button, url: options.link },
       paragraph(silence),

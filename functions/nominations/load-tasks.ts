@@ -20,6 +20,7 @@ import {
   toEarlierAwardTasks,
   toJoinTasks,
   toPledgeTasks,
+  toRefusedJoinTasks,
   toVacancyTasks,
 } from "./tasks/registry-tasks.rules.ts";
 import { toSessionTasks } from "./tasks/session-tasks.rules.ts";
@@ -71,6 +72,7 @@ export const loadTasks =
     ]);
     const items = [
       ...toHeldTasks(pending, now),
+      ...toRefusedJoinTasks(organisations),
       ...toSubmissionTasks(appraised, roles.alliances),
       ...toDecisionTasks(lists.toDecide, now),
       ...toSignatureTasks(lists.decisions, now),

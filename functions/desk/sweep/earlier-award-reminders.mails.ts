@@ -2,8 +2,8 @@ import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { paragraph } from "../../nominations/nomination.mails.ts";
+import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 
 const messages = {
@@ -23,18 +23,23 @@ const messages = {
 
 /** Builds an email about an earlier award that still waits for confirmation. */
 export const earlierAwardReminderMail = (
-  facts: { readonly entry: EarlierAward; readonly due: Instant; readonly publicUrl: string },
+  facts: {
+    readonly entry: EarlierAward;
+    readonly due: Instant;
+    readonly now: Instant;
+    readonly publicUrl: string;
+  },
   to: Person,
   kind: keyof typeof messages,
   number = 1,
 ): Mail => {
-  const { entry, due, publicUrl } = facts;
+  const { entry, due, now, publicUrl } = facts;
   const { subject, body } = messages[kind];
   return {
     id: `${entry.id}-${kind}-${number}-${to.id}`.slice(0, 120),
     kind: kind === "reminder" ? "earlier-award-asked" : "escalated",
     to: { personId: to.id, name: to.name, email: to.email },
-    subject: `${subject}, hạn ${formatShortDate(toLocalDate(due))}: ${entry.nominee}`.slice(0, 200),
+    subject: `${subject}, ${deadlinePhrase(due, now)}: ${entry.nominee}`.slice(0, 200),
     ...renderMailBody([
       paragraph(`Kính gửi ông/bà ${to.name},`),
       paragraph(body),

@@ -59,7 +59,7 @@ const buildMails = async (deps: EarlierAwardDeps, entry: EarlierAward): Promise<
       .map(({ person }) => person),
   );
   const [asked = [], next = []] = groups.filter((group) => group.length > 0);
-  const facts = { entry, due, publicUrl };
+  const facts = { entry, due, now, publicUrl };
   if (!deadline.passesOn || now < deadline.passesOn.at)
     return asked.map((to) => earlierAwardReminderMail(facts, to, "reminder", number));
   const author = next.length > 0 ? await registry.findPerson(by.id) : undefined;

@@ -56,6 +56,12 @@ export const toJoinTasks = (
     return [{ kind: "join", subjectId: id, name, ...paths, due, isPassedOn: !isOwn }];
   });
 
+/** Builds the tasks for a person's own units whose request to join was refused. */
+export const toRefusedJoinTasks = (units: readonly Organisation[]): TaskItem[] =>
+  units
+    .filter(({ joining }) => joining?.answer?.given === "refused")
+    .map(({ id, name }) => ({ kind: "refusedJoin", subjectId: id, name, href: "/nominations" }));
+
 /** Builds the task for an earlier award. The desk confirms an alliance's own entries. */
 export const toEarlierAwardTasks = (
   entry: EarlierAward,

@@ -3,6 +3,7 @@ import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
+import type { Organisation } from "../../../schemas/registry.ts";
 import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { SessionSummary } from "../../../schemas/session.ts";
 import { formatDateTime, formatLongDate, toLocalDate } from "../../../schemas/values/dates.ts";
@@ -85,10 +86,29 @@ const describeProgress = (nomination: ListedNomination, now: Instant, language: 
       ? messages.returned
       : messages.at(getStageRule(stage).title[language]);
   const deadline = nominationDeadline(nomination, now);
-  if (!deadline) return place;
-  const day = formatLongDate(toLocalDate(deadline.due), language);
-  return `${place} ${deadline.isOverdue ? messages.missed : messages.due} ${day}.`;
+  return deadline ? `${place} ${describeDue(deadline.due, now, language)}` : place;
 };
+
+const describeDue = (due: Instant, now: Instant, language: Language): string => {
+  const messages = taskMessages[language];
+  return `${due < now ? messages.missed : messages.due} ${formatLongDate(toLocalDate(due), language)}.`;
+};
+
+/** Describes the unanswered requests to join of a person's own units. */
+export const describeJoinRequests = (
+  units: readonly Organisation[],
+  now: Instant,
+  language: Language,
+): SentRow[] =>
+  units.flatMap(({ name, province, joining }) => {
+    if (!joining || joining.answer) return [];
+    const messages = taskMessages[language];
+    return {
+      title: messages.joinRequest(name),
+      href: "/nominations",
+      status: `${messages.awaitsProvince(province)} ${describeDue(joining.due, now, language)}`,
+    };
+  });
 
 /** Describes the decisions that have been signed. */
 export const describeSigned = (decisions: readonly Decision[], language: Language): SentRow[] =>

@@ -12,6 +12,7 @@ export type TaskKind =
   | "pledge"
   | "submission"
   | "join"
+  | "refusedJoin"
   | "earlierAward"
   | "clusterSession"
   | "councilSession"

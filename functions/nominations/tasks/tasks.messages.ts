@@ -15,6 +15,7 @@ export const taskLabels = defineMessages<Readonly<Record<TaskKind, TaskLabels>>>
     missedDraft: ["Đã lỡ hạn nộp", "hồ sơ", "Xem hồ sơ"],
     pledge: ["Đăng ký thi đua", "phong trào", "Đăng ký thi đua"],
     submission: ["Lập tờ trình của tỉnh", "hồ sơ", "Lập tờ trình"],
+    refusedJoin: ["Sửa và gửi lại đơn đăng ký", "đơn vị", "Xem lý do"],
     join: ["Xác nhận hợp tác xã mới", "đơn vị", "Xem và xác nhận"],
     earlierAward: ["Xác nhận khen thưởng trước đây", "bản khai", "Xem và xác nhận"],
     clusterSession: ["Mở phiên bỏ phiếu của cụm", "hồ sơ", "Mở phiên"],
@@ -45,6 +46,7 @@ export const taskLabels = defineMessages<Readonly<Record<TaskKind, TaskLabels>>>
     missedDraft: ["Deadline missed", "dossiers", "See the dossier"],
     pledge: ["Register for the campaign", "campaigns", "Register"],
     submission: ["Issue the province’s submission", "dossiers", "Prepare the submission"],
+    refusedJoin: ["Correct and resend the request to join", "units", "See the reason"],
     join: ["Confirm a new cooperative", "units", "See and confirm"],
     earlierAward: ["Confirm an earlier award", "entries", "See and confirm"],
     clusterSession: ["Open the cluster’s vote", "dossiers", "Open a session"],
@@ -105,6 +107,8 @@ export const taskMessages = defineMessages({
     sentTitle: "Đã xong phần ông/bà",
     at: (stage: string) => `Đang ở bước: ${stage}.`,
     returned: "Đang chờ đơn vị bổ sung.",
+    joinRequest: (unit: string) => `Đơn đăng ký: ${unit}`,
+    awaitsProvince: (province: string) => `Đang chờ Liên minh HTX ${province} xác nhận.`,
     onHold: "Đang tạm dừng xét.",
     endings: {
       decided: "Đã có quyết định khen thưởng.",
@@ -157,6 +161,8 @@ export const taskMessages = defineMessages({
     sentTitle: "Your part is done",
     at: (stage) => `Now at: ${stage}.`,
     returned: "Waiting for the unit’s corrections.",
+    joinRequest: (unit: string) => `Request to join: ${unit}`,
+    awaitsProvince: (province: string) => `Waiting for the alliance of ${province} to confirm.`,
     onHold: "On hold.",
     endings: {
       decided: "Awarded.",

@@ -9,7 +9,12 @@ import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { maxUnfinishedSessions } from "../load-linked-tasks.ts";
 import { loadTasks } from "../load-tasks.ts";
-import { describeOpened, describeSentDossiers, describeSigned } from "../tasks/task-text.rules.ts";
+import {
+  describeJoinRequests,
+  describeOpened,
+  describeSentDossiers,
+  describeSigned,
+} from "../tasks/task-text.rules.ts";
 import { resendOutcomes } from "../tasks/task.rules.ts";
 import type { HomeView } from "./home.page.tsx";
 import type { PendingWork } from "./waiting.rules.ts";
@@ -51,6 +56,7 @@ export const loadHome = async (
     tasks,
     pending,
     sent: [
+      ...describeJoinRequests(organisations, now, language),
       ...describeOpened(opened, now, language),
       ...describeSentDossiers(sent, now, language),
       ...describeSigned(signed, language),
