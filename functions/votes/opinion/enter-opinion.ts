@@ -83,7 +83,7 @@ export const enterOpinionRoute =
     const isOpen = session.state === "open" && session.closesAt > now;
     // An opinion entered just before closing would leave the member no time to vote instead.
     const isTooLate = session.closesAt < addSeconds(now, sessionRules.secondsToAnswerOpinion);
-    if (request.path.endsWith("/scan"))
+    if (pagePathname(request).endsWith("/scan"))
       return frameable(() => redirectToScan(deps, context, isOpen))(request);
     if (absenceRuleFor(session).written !== "counted")
       return seeOther(`/sessions/${session.id}/opinions`);

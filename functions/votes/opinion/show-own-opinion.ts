@@ -1,4 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
@@ -35,7 +36,7 @@ export const showOwnOpinion =
     const opinion = await deps.ballotBoxes.findOpinion(session.id, round, voter.personId);
     if (!opinion || byDeputy) return seeOther(ballotPath);
     const { scan, entered, compared, ready } = opinion;
-    if (path.endsWith("/scan"))
+    if (pagePathname({ path }).endsWith("/scan"))
       return seeOther(await deps.files.createViewUrl(getRequestedScanPage(scan, query)));
     const loadName = async (id: string) => (await deps.registry.findPerson(id))?.name ?? id;
     return htmlReply(

@@ -43,7 +43,7 @@ export const createOpinionFixture = (deps: Awaited<ReturnType<typeof voteFixture
   ) => {
     const person = (await deps.registry.findPerson(viewer))!;
     const seats = await deps.registry.listSeatsByPerson(viewer, "2022-10-10");
-    const path = `/sessions/${session}/opinions/${member}${options.scan === true ? "/scan" : ""}`;
+    const path = `/sessions/${session}/opinions/${member}${options.scan === true ? "/scan" : ""}${options.query === undefined ? "" : `?${options.query}`}`;
     return {
       method: fields ? ("POST" as const) : ("GET" as const),
       path,

@@ -40,7 +40,12 @@ it("adds a page to a written opinion, and shows every page to both readers and t
   const open = async (query: string) =>
     JSON.stringify(await opinions.entryPage(leader, member, undefined, { scan: true, query }));
   expect(await open("")).toContain(first);
-  expect(await open("page=2")).toContain(second);
+  const opened = await opinions.entryPage(leader, member, undefined, {
+    scan: true,
+    query: "page=2",
+  });
+  expect(opened.status).toBe(303);
+  expect(opened.headers?.["location"]).toContain(second);
   await expect(open("page=3")).rejects.toThrow(NotFound);
 });
 
