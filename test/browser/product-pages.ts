@@ -383,6 +383,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "join-mistaken", path: "/join", act: (page) => submitEmptyForm(page) },
     { name: "join-code", path: "/join", act: (page) => fillJoinForm(page) },
     { name: "joining", path: "/nominations", as: registrationApplicant.email },
+    { name: "home-joining", path: "/", as: registrationApplicant.email },
     { name: "admit", path: links.unit },
     { name: "admit-mistaken", path: links.unit, act: (page) => refuseUnit(page) },
     {

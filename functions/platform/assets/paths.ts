@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.5d1bc05f557a.css",
+  stylesheet: "/assets/stylesheet.d7f10c892e1e.css",
   upload: "/assets/upload.f2712e5f0069.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",
