@@ -2,7 +2,8 @@ import { seatRules } from "../../schemas/catalogue/seat-rules.ts";
 import { mayBeSamePerson } from "../platform/pure/same-person.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../schemas/registry.ts";
-import type { SeatProposal } from "../../schemas/seat-change.ts";
+import type { SeatEvent, SeatProposal } from "../../schemas/seat-change.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 
 type Holder = { readonly person: Person; readonly role: PersonRole };
 
@@ -67,6 +68,28 @@ export const selectSecondApprovers = (
     ? approvers
     : keepIndependent([...approvers, ...heads.filter((head) => !isLinkedToProposer(head))]);
 };
+
+/**
+ * Returns each approved change of a holder's address as a term given by its proposer, because the
+ * new mailbox may be another person's. Holders who proposed the change, or approved it under an
+ * unchanged name, have vouched for the mailbox.
+ */
+export const addressChangesAsTerms = (
+  holders: readonly Holder[],
+  log: readonly Pick<SeatEvent, "actor" | "at" | "facts" | "kind">[],
+): Holder[] =>
+  log.flatMap(({ kind, at, actor, facts }) => {
+    const { person: personId, proposal, email, fromEmail, fromName, toName } = facts;
+    if (kind !== "corrected" || proposal === undefined || email === fromEmail) return [];
+    const holder = holders.find(({ person }) => person.id === personId);
+    const proposer = log.find(
+      (entry) => entry.kind === "proposed" && entry.facts["proposal"] === proposal,
+    )?.actor;
+    if (!holder || proposer?.kind !== "person" || proposer.personId === personId) return [];
+    if (actor.kind === "person" && actor.personId === personId && fromName === toName) return [];
+    const role = { ...holder.role, from: toLocalDate(at), givenBy: [proposer.personId] };
+    return [{ ...holder, role }];
+  });
 
 /**
  * Returns whether a holder is neither the proposer nor the recipient. The outgoing holder is asked

@@ -1,24 +1,34 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { Person, RoleName, Seat } from "../../schemas/registry.ts";
-import { toLocalDate } from "../../schemas/values/dates.ts";
+import { seatRules } from "../../schemas/catalogue/seat-rules.ts";
+import type { SeatEvent } from "../../schemas/seat-change.ts";
+import { addSeconds, toLocalDate } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
 import {
+  addressChangesAsTerms,
   isInitialSetup,
   selectSecondApprovers,
   type ProposalParties,
 } from "./second-approval.rules.ts";
 import { isDecidingRole, isGuardedSeat } from "../../schemas/rules/seat-log.rules.ts";
 
+const recentLogEntryCount = 200;
+
+/** The cooling-off period, and as long again for a proposal to precede its approval. */
+const relevantLogSeconds = 2 * seatRules.coolingOffDays * 86_400;
+
 /** Loads the people who may currently give the second approval for a proposal. */
 export const findSecondApprovers =
-  ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
+  ({ registry, clock, seatChanges }: Pick<Deps, "clock" | "registry" | "seatChanges">) =>
   async (parties: ProposalParties): Promise<SeatHolder[]> => {
     const today = toLocalDate(clock.now());
-    const [holders, officeHolders] = await Promise.all([
+    const [holders, officeHolders, log] = await Promise.all([
       registry.listSeatHolders(parties.seat, today),
       registry.listNonOfficerHolders(today),
+      loadRelevantLog({ clock, seatChanges }),
     ]);
+    const guarded = officeHolders.filter(({ role }) => isGuardedSeat(role));
     const holdersOfRoles = (...roles: readonly RoleName[]) =>
       roles.flatMap((roleName) => officeHolders.filter(({ role }) => role.role === roleName));
     const pool = {
@@ -26,10 +36,20 @@ export const findSecondApprovers =
         ? holdersOfRoles("administrator")
         : holdersOfRoles("administrator", "desk"),
       heads: holdersOfRoles("chairman", "council-chair"),
-      guarded: officeHolders.filter(({ role }) => isGuardedSeat(role)),
+      guarded: [...guarded, ...addressChangesAsTerms(guarded, log)],
     };
     return selectSecondApprovers(parties, { holders, ...pool }, today);
   };
+
+const loadRelevantLog = async ({
+  clock,
+  seatChanges,
+}: Pick<Deps, "clock" | "seatChanges">): Promise<readonly SeatEvent[]> => {
+  const recent = await seatChanges.listEvents(recentLogEntryCount);
+  const since = addSeconds(clock.now(), -relevantLogSeconds);
+  const isComplete = recent.length < recentLogEntryCount || recent.some(({ at }) => at < since);
+  return isComplete ? recent : seatChanges.listEvents();
+};
 
 /**
  * Returns whether assigning or handing over a seat, or changing its holder's address, needs a

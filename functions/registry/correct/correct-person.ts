@@ -153,7 +153,7 @@ const requireManagerSeat = async (
 
 /** Stops a correction without approval when the person has gained a guarded seat during the request. */
 const assertUnguarded = async (
-  deps: Pick<Deps, "clock" | "registry">,
+  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
   viewer: Viewer,
   person: Person,
 ): Promise<void> => {
@@ -170,7 +170,7 @@ const assertUnguarded = async (
  * approvers.
  */
 const findGuardedSeat = async (
-  deps: Pick<Deps, "clock" | "registry">,
+  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
   { person: { id: personId, name, email } }: Viewer,
   corrects: Person,
   seats: readonly PersonRole[],

@@ -61,3 +61,25 @@ it("a recent appointment by the proposer also disqualifies the person's older se
     "chu-tich",
   ]);
 });
+
+describe("a chairman whose address the proposer changed", () => {
+  const appoint = () => approversFor(() => forms.appoint("admin", "administrator", hoa));
+
+  it.each([
+    ["under another name", newcomer, "chu-tich"],
+    ["with another person's approval", { email: newcomer.email }, "council-1"],
+  ])("%s approves nothing for 30 days", async (_how, change, approver) => {
+    await forms.correct("admin", "chu-tich", change);
+    await forms.answer(approver, "agreed");
+    deps.setNow("2022-11-08T03:00:00.000Z");
+    expect(await appoint()).toEqual(["council-1"]);
+    deps.setNow("2022-11-09T03:00:00.000Z");
+    expect(await appoint()).toContain("chu-tich");
+  });
+
+  it("stays an approver after confirming the address himself", async () => {
+    await forms.correct("admin", "chu-tich", { email: newcomer.email });
+    await forms.answer("chu-tich", "agreed");
+    expect(await appoint()).toContain("chu-tich");
+  });
+});
