@@ -162,7 +162,8 @@ const tryParseJson = <Schema extends z.ZodType>(
 ): z.output<Schema> | undefined => {
   try {
     return schema.safeParse(JSON.parse(text)).data;
-  } catch {
+  } catch (error) {
+    reportHandledError(error, "Parse passkey response");
     return undefined;
   }
 };

@@ -24,6 +24,8 @@ type Outcome =
 /** CloudFormation accepts a response of at most 4,096 bytes. */
 const maxReasonLength = 800;
 
+const responseTimeoutMs = 15_000;
+
 /**
  * Lets a step also serve as a CloudFormation custom resource. An error of the step fails the deployment, with
  * its message as the reason. Any other event goes to the step unchanged.
@@ -49,6 +51,7 @@ export const deploymentStep =
     const response = await send(ResponseURL, {
       method: "PUT",
       body: new TextEncoder().encode(body),
+      signal: AbortSignal.timeout(responseTimeoutMs),
     });
     // CloudFormation invokes asynchronously, so Lambda retries after this error, as it does after a timeout.
     if (!response.ok) throw new Unavailable(`CloudFormation response: status ${response.status}`);

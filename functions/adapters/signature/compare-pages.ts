@@ -10,6 +10,7 @@ import {
   type PDFPage,
   PDFRawStream,
 } from "pdf-lib";
+import { reportHandledError } from "../../platform/report-failure.ts";
 
 /** Signatures and seals may cover this share of a page. More could hide its text. */
 const maxSignatureAreaShare = 0.15;
@@ -24,7 +25,8 @@ export const showsSamePages = async (signed: Uint8Array, drawn: Uint8Array): Pro
   try {
     const pages = await loadPages(signed);
     return pages.every(hasOnlySignatureFields) && pages.map(hashPage).join() === expected.join();
-  } catch {
+  } catch (error) {
+    reportHandledError(error, "Compare signed pages");
     // The drawn document can be parsed, so one that cannot is another document.
     return false;
   }
