@@ -13,6 +13,7 @@ import { dynamoDataFormat } from "./dynamodb/migrations/dynamo-data-format.ts";
 import { tableScanner } from "./dynamodb/migrations/scan-table.ts";
 import { dynamoPendingHeads } from "./dynamodb/dynamo-pending-heads.ts";
 import { dynamoNominations } from "./dynamodb/dynamo-nominations.ts";
+import { dynamoLastCheck } from "./dynamodb/ballots/dynamo-last-check.ts";
 import { dynamoOperation } from "./dynamodb/dynamo-operation.ts";
 import { kmsKeyProbe } from "./kms/probe-keys.ts";
 import { dynamoOpinionScans } from "./dynamodb/ballots/dynamo-opinion-scans.ts";
@@ -205,6 +206,10 @@ export const executions = /* @__PURE__ */ provide("executions", () =>
 /** Provides the store of outages, silent votes and whether this installation may send. */
 export const operation = /* @__PURE__ */ provide("operation", () =>
   dynamoOperation(workTable(), `${readSetting("INSTALLATION_ID")}/${readSetting("TABLE_NAME")}`),
+);
+/** Provides the time of the last check, which reveals a restored work table. */
+export const lastCheck = /* @__PURE__ */ provide("lastCheck", () =>
+  dynamoLastCheck(readSetting("BALLOT_TABLE_NAME")),
 );
 /** Provides the check that the keys which a ballot needs can be used. */
 export const probeVotingKeys = /* @__PURE__ */ provide("probeVotingKeys", () =>

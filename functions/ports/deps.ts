@@ -41,7 +41,7 @@ import type { DossierFileStore, FileInspector, OpinionScanStore, WordTextReader 
 import type { MailRecordStore, Mailer } from "./mail.ts";
 import type { DataFormatStore } from "./migrations.ts";
 import type { NominationStore, PeopleListStore } from "./nominations.ts";
-import type { OperationStore, VotingKeyProbe } from "./operation.ts";
+import type { LastCheckStore, OperationStore, VotingKeyProbe } from "./operation.ts";
 import type { Registry, RegistryImporter } from "./registry.ts";
 import type { ReportSumStore } from "./reports.ts";
 import type { RegistrySheetStore, SeatChangeStore } from "./seat-changes.ts";
@@ -93,6 +93,7 @@ export type Deps = {
   readonly pendingHeads: PendingHeadStore;
   readonly nominations: NominationStore;
   readonly numbers: NumberRegister;
+  readonly lastCheck: LastCheckStore;
   readonly operation: OperationStore;
   readonly probeVotingKeys: VotingKeyProbe;
   readonly opinionScans: OpinionScanStore;

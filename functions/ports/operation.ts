@@ -1,3 +1,4 @@
+import type { Instant } from "../../schemas/primitives.ts";
 import type { OperationStatus } from "../../schemas/runtime/operation.ts";
 
 /** `isHeld`: the data is a restored copy, which sends nothing until it is declared live. */
@@ -10,6 +11,12 @@ export type OperationStore = {
   readonly update: (
     change: (status: CurrentOperation) => CurrentOperation,
   ) => Promise<CurrentOperation>;
+};
+
+/** A second copy of the status's `checkedAt`, which a restore of the work table does not roll back. */
+export type LastCheckStore = {
+  readonly load: () => Promise<Instant | undefined>;
+  readonly save: (checkedAt: Instant) => Promise<void>;
 };
 
 /** Throws unless the keys that a ballot needs can be used. */

@@ -367,6 +367,17 @@ describe("the mailer, when it cannot send", () => {
     await records.markBounced(bad.id);
   });
 
+  it("stops sending within a minute of a hold, though the function stays warm", async () => {
+    let now = monday();
+    const warm = mailerAt(() => now, "original");
+    const email = "warm@kon-tum.example";
+    expect(await warm.sendSecret(aMail("code-before-hold", { email }), "1")).toBe(true);
+    await operationOf("original").update((one) => ({ ...one, isHeld: true }));
+    now = new Date(Date.parse(now) + 60_000).toISOString();
+    expect(await warm.sendSecret(aMail("code-after-hold", { email }), "2")).toBe(false);
+    await operationOf("original").update((one) => ({ ...one, isHeld: false }));
+  });
+
   it("holds every email of a table in another installation, and loses none", async () => {
     await operationOf("original").update((status) => status);
     const held = aMail("held-by-a-copy", { email: "copy@kon-tum.example" });

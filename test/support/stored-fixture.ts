@@ -8,6 +8,7 @@ import { dynamoLinks, issueMailLink } from "../../functions/adapters/dynamodb/dy
 import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail-records.ts";
 import { dynamoPendingHeads } from "../../functions/adapters/dynamodb/dynamo-pending-heads.ts";
 import { dynamoNominations } from "../../functions/adapters/dynamodb/dynamo-nominations.ts";
+import { dynamoLastCheck } from "../../functions/adapters/dynamodb/ballots/dynamo-last-check.ts";
 import { dynamoOperation } from "../../functions/adapters/dynamodb/dynamo-operation.ts";
 import { kmsKeyProbe } from "../../functions/adapters/kms/probe-keys.ts";
 import { dynamoOpinionScans } from "../../functions/adapters/dynamodb/ballots/dynamo-opinion-scans.ts";
@@ -186,6 +187,7 @@ export const realStores = (clock: Clock) => {
     decisions: dynamoDecisions(table, clock),
     mailRecords: dynamoMailRecords(table),
     earlierAwards: dynamoEarlierAwards(table, clock),
+    lastCheck: dynamoLastCheck(ballots),
     operation: dynamoOperation(table, "test"),
     probeVotingKeys: kmsKeyProbe([localConfig.keys.stamps, localConfig.keys.access]),
     opinionScans: dynamoOpinionScans(table),

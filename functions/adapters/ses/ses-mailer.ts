@@ -19,6 +19,9 @@ import { type SenderSettings, sesSender } from "./ses-sender.ts";
  */
 const outagePauseSeconds = 20;
 
+/** A warm function notices a hold after this long. */
+const liveCacheSeconds = 60;
+
 /**
  * The Lambda that queued an email sends it immediately. The sweep retries it only after this long.
  */
@@ -51,9 +54,13 @@ export const sesMailer = (
   const find = (id: string) => table.get(MailRecord, keys.mail(id));
   let pausedUntil = "";
 
-  // Live data does not become a copy while a function runs, so only a hold is checked again.
-  let isKnownLive = false;
-  const isLive = async (): Promise<boolean> => (isKnownLive ||= !(await operation.load()).isHeld);
+  let knownLiveUntil = "";
+  const isLive = async (): Promise<boolean> => {
+    if (clock.now() < knownLiveUntil) return true;
+    if ((await operation.load()).isHeld) return false;
+    knownLiveUntil = addSeconds(clock.now(), liveCacheSeconds);
+    return true;
+  };
 
   /** Sends one email and returns whether SES accepted it. */
   const sendViaSes = async (mail: Mail): Promise<boolean> => {

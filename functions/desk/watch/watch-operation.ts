@@ -1,4 +1,4 @@
-import type { Id } from "../../../schemas/primitives.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
 import {
   receiptGraceSeconds,
   type SilentVote,
@@ -21,6 +21,7 @@ const dependencies = [
   providers.ballotBoxes,
   providers.clock,
   providers.executions,
+  providers.lastCheck,
   providers.mailer,
   providers.mailRecords,
   providers.operation,
@@ -34,6 +35,9 @@ type WatchDeps = DepsFrom<typeof dependencies>;
 
 /** How long the desk's page names a vote that closed without a ballot. */
 const closedNoticeSeconds = 7 * 86_400;
+
+/** Allows for the clocks of two concurrent checks. */
+const maxSkewSeconds = 60;
 
 /**
  * Looks for failures that raise no error: time in which voting was impossible, votes that nobody
@@ -81,22 +85,38 @@ const probeVoting = async (
   }
 };
 
-const recordCheck = (
-  { clock, operation }: WatchDeps,
+/** Records the check. A work table that lacks the previous check was restored, so it is held. */
+const recordCheck = async (
+  { clock, lastCheck, operation }: WatchDeps,
   { sending, outages: reported }: WatchOperationInput,
   isVotingPossible: boolean,
-) =>
-  operation.update((status) => {
+) => {
+  // The embedded host restores both tables together and reports that itself.
+  const previous = reported ? undefined : await lastCheck.load().catch(reportLastCheckFailure);
+  const recorded = await operation.update((status) => {
     const now = clock.now();
     const checkedAt = isVotingPossible ? now : status.checkedAt;
+    const wasHeld = status.isHeld || isRolledBack(status.checkedAt, previous);
     return {
       ...status,
-      isHeld: sending === undefined ? status.isHeld : sending === "held",
-      liveSince: sending === "live" && status.isHeld ? now : status.liveSince,
+      isHeld: sending === undefined ? wasHeld : sending === "held",
+      liveSince: sending === "live" && wasHeld ? now : status.liveSince,
       checkedAt: reported ? undefined : checkedAt,
       outages: reported ? mergeOutages([...status.outages, ...reported]) : listOutages(status, now),
     };
   });
+  if (recorded.checkedAt !== undefined)
+    await lastCheck.save(recorded.checkedAt).catch(reportLastCheckFailure);
+  return recorded;
+};
+
+const isRolledBack = (stored: Instant | undefined, previous: Instant | undefined): boolean =>
+  stored !== undefined && previous !== undefined && addSeconds(stored, maxSkewSeconds) < previous;
+
+/** The check continues, because it must record an outage of the ballot table. */
+const reportLastCheckFailure = (error: unknown): undefined => {
+  reportFailure(error, { metric: "FollowUpFailures", operation: "Check for a restored table" });
+};
 
 /** Extends a vote for downtime, and wakes its workflow so that it tells the voters. */
 const extend = async (deps: WatchDeps, id: Id): Promise<boolean> => {

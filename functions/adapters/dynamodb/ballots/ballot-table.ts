@@ -14,6 +14,9 @@ export const boxKeyPrefixes = {
   opinion: "OPINION#",
 } as const;
 
+/** The key of the only item outside a ballot box. */
+export const lastCheckKey: ItemKey = { PK: "OPERATION", SK: "LAST-CHECK" };
+
 /** Builds the keys of one ballot box's items. All ballot table keys are defined here. */
 export const boxKeys = (sessionId: Id, round: number) => {
   const PK = `BOX#${sessionId}#${round}`;

@@ -162,6 +162,17 @@ it("holds a table that another stack owns until it is declared live", async () =
   expect(await deskPage()).not.toContain("bản sao khôi phục");
 });
 
+it("holds a work table that was restored under its own name until it is declared live", async () => {
+  await checkAt("2022-10-11T01:00:00.000Z");
+  const backup = await deps.operation.load();
+  expect(await checkAt("2022-10-11T01:05:00.000Z")).toMatchObject({ sending: "live" });
+  await deps.operation.update(() => backup);
+  for (const time of ["01:10", "01:15"])
+    expect(await checkAt(`2022-10-11T${time}:00.000Z`)).toMatchObject({ sending: "held" });
+  await watchOperation(deps)({ sending: "live" });
+  expect(await checkAt("2022-10-11T01:20:00.000Z")).toMatchObject({ sending: "live" });
+});
+
 it("measures the age of the oldest unsent email", async () => {
   const findOldestUnsentTime = () => Promise.resolve("2022-10-09T23:00:00.000Z");
   const mailRecords = { ...deps.mailRecords, findOldestUnsentTime };
