@@ -19,6 +19,7 @@ import { kmsKeyProbe } from "./kms/probe-keys.ts";
 import { dynamoOpinionScans } from "./dynamodb/ballots/dynamo-opinion-scans.ts";
 import { dynamoPeopleLists } from "./dynamodb/dynamo-people-lists.ts";
 import { dynamoEarlierAwards } from "./dynamodb/registry/dynamo-earlier-awards.ts";
+import { dynamoImportedAwards } from "./dynamodb/registry/dynamo-imported-awards.ts";
 import { dynamoRegistry } from "./dynamodb/registry/dynamo-registry.ts";
 import { dynamoRegistrySheets } from "./dynamodb/registry/dynamo-registry-sheets.ts";
 import { dynamoSeatChanges } from "./dynamodb/registry/dynamo-seat-changes.ts";
@@ -98,7 +99,11 @@ export const registry = /* @__PURE__ */ provide("registry", () =>
  * the reports' sums, and so needs the schemas of nearly every record.
  */
 export const importRegistryFile = /* @__PURE__ */ provide("importRegistryFile", () =>
-  createRegistryImporter(workTable(), systemClock),
+  createRegistryImporter(workTable(), systemClock, accessSigning),
+);
+/** Provides the awards from registry files, checked against their signatures. */
+export const importedAwards = /* @__PURE__ */ provide("importedAwards", () =>
+  dynamoImportedAwards(workTable(), () => accessVerifier()()),
 );
 /** Provides the store for spreadsheet imports and exports of the registry. */
 export const registrySheets = /* @__PURE__ */ provide("registrySheets", () =>
@@ -362,7 +367,7 @@ export const dataFormat = /* @__PURE__ */ provide("dataFormat", () =>
     table: workTable(),
     scanner: tableScanner(readSetting("TABLE_NAME")),
     clock: systemClock,
-    signAccess: accessSigning.stamp,
+    access: accessSigning,
   }),
 );
 /** Provides the store of hash chain heads that await the next checkpoint. */

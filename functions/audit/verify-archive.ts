@@ -6,6 +6,7 @@ import type { SignedFileDeps } from "../decisions/signed-file.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import type { Deps } from "../ports/deps.ts";
 import { verifyAwardRows } from "./verify-award-rows.ts";
+import { verifyImportedAwards } from "./verify-imported-awards.ts";
 import { verifyAgainstSignedFile, verifyMissingDecision } from "./verify-signed.ts";
 import { loadAllDecisionHeads } from "./verify-whole-decision.ts";
 
@@ -14,10 +15,10 @@ const firstAwardYear = 2000;
 
 /**
  * Compares every signed decision in the archive with the tables, and every award row with the
- * archive. After a restore it names the decisions and awards that the tables lack.
+ * archive or its own signature. After a restore it names the decisions and awards that the tables lack.
  */
 export const verifyArchive =
-  (deps: SignedFileDeps & Pick<Deps, "clock" | "decisions" | "nominations">) =>
+  (deps: SignedFileDeps & Pick<Deps, "clock" | "decisions" | "importedAwards" | "nominations">) =>
   async (): Promise<readonly VerificationCheck[]> => {
     const recorded = (await loadAllDecisionHeads(deps)).flatMap(({ number, date }) =>
       number === undefined || date === undefined ? [] : { number, year: yearOf(date) },
@@ -41,5 +42,6 @@ export const verifyArchive =
         differences: differences.flat(),
       },
       await verifyAwardRows(deps)(numbers, years),
+      await verifyImportedAwards(deps)(),
     ];
   };

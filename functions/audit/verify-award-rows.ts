@@ -107,7 +107,8 @@ const rowFacts = (row: PastAward): string => {
   return canonicalJson({ organisationId, award, nominee, year, citation, correctedTo, revokedBy });
 };
 
-const describeRow = (row: PastAward): string =>
+/** Describes an award row for a report. */
+export const describeRow = (row: PastAward): string =>
   [
     `${row.award} of ${row.year} for ${row.nominee} (${row.organisationId})`,
     row.citation ?? "no citation",

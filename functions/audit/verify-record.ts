@@ -31,6 +31,7 @@ const dependencies = [
   providers.digester,
   providers.earlierAwards,
   providers.files,
+  providers.importedAwards,
   providers.nominations,
   providers.auditKeyFingerprints,
   providers.extractDecisionData,

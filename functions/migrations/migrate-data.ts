@@ -20,7 +20,7 @@ const dependencies = [providers.dataFormat];
  */
 export const migrateData =
   ({ dataFormat: store }: DepsFrom<typeof dependencies>) =>
-  async ({ version, firstUpgrade }: MigrateDataInput): Promise<MigrateDataOutput> => {
+  async ({ version, ...options }: MigrateDataInput): Promise<MigrateDataOutput> => {
     const stored = await store.readMarker();
     if (stored && stored.format > currentDataFormat) {
       throw new IllegalMove(newerFormatMessage("The table", stored));
@@ -34,7 +34,7 @@ export const migrateData =
     // The migrations change the evidence that `detectFormat` relies on, so its result is stored first.
     if (!stored && pending.length > 0) await store.writeMarker(marker);
     for (const { name } of pending) {
-      await store.migrate(name, { firstUpgrade });
+      await store.migrate(name, options);
       marker = {
         ...marker,
         completed: [...marker.completed, name],

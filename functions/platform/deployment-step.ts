@@ -13,7 +13,10 @@ const CustomResourceEvent = z.object({
     Input: z.string(),
     /** Replaces `Input` when the resource is created. */
     InputOnCreate: z.string().optional(),
+    /** Inputs by previous revision, as JSON. One replaces `Input` in an update from its revision. */
+    InputOnUpdateFrom: z.string().optional(),
   }),
+  OldResourceProperties: z.object({ Revision: z.string().optional() }).optional(),
 });
 type CustomResourceEvent = z.infer<typeof CustomResourceEvent>;
 
@@ -58,15 +61,21 @@ export const deploymentStep =
     return outcome;
   };
 
+const selectInput = (request: CustomResourceEvent): unknown => {
+  const { Input, InputOnCreate = Input, InputOnUpdateFrom = "{}" } = request.ResourceProperties;
+  if (request.RequestType === "Create") return JSON.parse(InputOnCreate);
+  const byRevision = z.record(z.string(), z.unknown()).parse(JSON.parse(InputOnUpdateFrom));
+  return byRevision[request.OldResourceProperties?.Revision ?? ""] ?? JSON.parse(Input);
+};
+
 const runCustomResource = async (
-  { RequestType, ResourceProperties }: CustomResourceEvent,
+  request: CustomResourceEvent,
   run: (input: unknown) => Promise<unknown>,
 ): Promise<Outcome> => {
   // Stored data outlives the stack.
-  if (RequestType === "Delete") return { Status: "SUCCESS" };
-  const { Input, InputOnCreate = Input } = ResourceProperties;
+  if (request.RequestType === "Delete") return { Status: "SUCCESS" };
   try {
-    const output = await run(JSON.parse(RequestType === "Create" ? InputOnCreate : Input));
+    const output = await run(selectInput(request));
     return {
       Status: "SUCCESS",
       Data: { Result: JSON.stringify(output) },

@@ -42,7 +42,7 @@ import type { MailRecordStore, Mailer } from "./mail.ts";
 import type { DataFormatStore } from "./migrations.ts";
 import type { NominationStore, PeopleListStore } from "./nominations.ts";
 import type { LastCheckStore, OperationStore, VotingKeyProbe } from "./operation.ts";
-import type { Registry, RegistryImporter } from "./registry.ts";
+import type { ImportedAwardStore, Registry, RegistryImporter } from "./registry.ts";
 import type { ReportSumStore } from "./reports.ts";
 import type { RegistrySheetStore, SeatChangeStore } from "./seat-changes.ts";
 import type { SessionStore } from "./sessions.ts";
@@ -81,6 +81,7 @@ export type Deps = {
   readonly executions: WorkflowClient;
   readonly files: DossierFileStore;
   readonly hooks: WebhookStore;
+  readonly importedAwards: ImportedAwardStore;
   readonly inspector: FileInspector;
   readonly issued: IssuedIndex;
   readonly links: LinkStore;

@@ -222,3 +222,11 @@ export type Registry = PledgeStore & {
 
 /** Imports a registry data file and records the deciding seats that it fills in the seat log. */
 export type RegistryImporter = (file: RegistryFile) => Promise<void>;
+
+/** Reads the awards from registry files, each of which was signed when it was loaded. */
+export type ImportedAwardStore = {
+  /** Lists an organisation's imported awards whose signature is valid. */
+  readonly listAuthentic: (organisationId: string) => Promise<PastAward[]>;
+  /** Lists a year's rows that were invented, changed, moved or copied, with their table keys. */
+  readonly listUnauthentic: (year: number) => Promise<{ award: PastAward; key: string }[]>;
+};

@@ -22,6 +22,7 @@ export const migrations = [
   { name: "sum-stages", to: 2, scope: "table" },
   { name: "mark-issued-awards", to: 2, scope: "table" },
   { name: "index-tasks", to: 4, scope: "table" },
+  { name: "sign-imported-awards", to: 4, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];
@@ -72,6 +73,11 @@ export const MigrateDataInput = z.object({
    * signed. Otherwise, write access to the table would be enough to forge a link and have it signed.
    */
   firstUpgrade: z.boolean(),
+  /**
+   * Whether something outside the table confirms that the data is older than format 4. Only then are unsigned
+   * awards from a registry file signed, for the same reason.
+   */
+  trustImportedAwards: z.boolean().optional(),
 });
 export type MigrateDataInput = z.infer<typeof MigrateDataInput>;
 

@@ -14,6 +14,7 @@ import { kmsKeyProbe } from "../../functions/adapters/kms/probe-keys.ts";
 import { dynamoOpinionScans } from "../../functions/adapters/dynamodb/ballots/dynamo-opinion-scans.ts";
 import { dynamoPeopleLists } from "../../functions/adapters/dynamodb/dynamo-people-lists.ts";
 import { dynamoEarlierAwards } from "../../functions/adapters/dynamodb/registry/dynamo-earlier-awards.ts";
+import { dynamoImportedAwards } from "../../functions/adapters/dynamodb/registry/dynamo-imported-awards.ts";
 import { dynamoRegistry } from "../../functions/adapters/dynamodb/registry/dynamo-registry.ts";
 import { dynamoRegistrySheets } from "../../functions/adapters/dynamodb/registry/dynamo-registry-sheets.ts";
 import { dynamoSeatChanges } from "../../functions/adapters/dynamodb/registry/dynamo-seat-changes.ts";
@@ -171,7 +172,8 @@ export const realStores = (clock: Clock) => {
     nominations: dynamoNominations(table),
     peopleLists: dynamoPeopleLists(table),
     registry: dynamoRegistry(table, clock),
-    importRegistryFile: createRegistryImporter(table, clock),
+    importRegistryFile: createRegistryImporter(table, clock, access),
+    importedAwards: dynamoImportedAwards(table, access.check),
     registrySheets: dynamoRegistrySheets(table, clock),
     reportSums: dynamoReportSums(table),
     seatChanges: dynamoSeatChanges(table),

@@ -1,5 +1,6 @@
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
 import type { Organisation, PastAward } from "../../../schemas/registry.ts";
+import { lineageNames, selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
 import { loadPastAwards } from "../../nominations/past-awards.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -13,21 +14,25 @@ import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rul
 export type UnitAwards = {
   /** Read from signed decisions. */
   readonly signed: readonly PastAward[];
-  /** Loaded from a data file, without a signature. Awards entered by hand are not public. */
+  /** Loaded from a data file and unchanged since, but without a signed decision. Awards entered by hand are not public. */
   readonly unsigned: readonly PastAward[];
 };
 
-type UnitAwardDeps = SignedFileDeps & Pick<Deps, "decisions" | "issued" | "nominations">;
+type UnitAwardDeps = SignedFileDeps &
+  Pick<Deps, "decisions" | "importedAwards" | "issued" | "nominations">;
 
 /**
  * Loads the awards of a unit and its predecessors. The locked index and the table's rows only say
- * which decisions to read; each award comes from the signed file.
+ * which decisions to read; each award comes from the signed file, or is an imported row whose
+ * signature is valid.
  */
 export const loadUnitAwards =
   (deps: UnitAwardDeps) =>
   async (unit: Organisation, lineage: readonly Organisation[]): Promise<UnitAwards> => {
-    const [rows, indexed] = await Promise.all([
-      loadPastAwards(deps)({ kind: "collective", name: unit.name, organisationId: unit.id }),
+    const nominee = { kind: "collective", name: unit.name, organisationId: unit.id } as const;
+    const [rows, imported, indexed] = await Promise.all([
+      loadPastAwards(deps)(nominee),
+      mapInBatches(lineage, ({ id }) => deps.importedAwards.listAuthentic(id)),
       mapInBatches(lineage, ({ id }) => deps.issued.listUnitDecisions(id)),
     ]);
     const cited = rows.flatMap((row) => parseCitedDecision(row) ?? []);
@@ -40,9 +45,8 @@ export const loadUnitAwards =
         .flatMap((decision) => decision?.awards ?? [])
         .reverse()
         .sort((a, b) => b.year - a.year),
-      unsigned: rows.filter(
-        ({ decidedHere, entry, citation = "" }) =>
-          decidedHere !== true && !entry && !issuedHere.has(citation),
+      unsigned: selectNomineeAwards(nominee, imported.flat(), lineageNames(lineage)).filter(
+        ({ citation = "" }) => !issuedHere.has(citation),
       ),
     };
   };

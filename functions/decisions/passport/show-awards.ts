@@ -16,6 +16,7 @@ const dependencies = [
   providers.decisions,
   providers.drawCode,
   providers.extractDecisionData,
+  providers.importedAwards,
   providers.issued,
   providers.nominations,
   providers.publicUrl,

@@ -4,8 +4,8 @@ import { Construct } from "constructs";
 
 /**
  * The KMS keys. `records` encrypts data at rest and `ballots` wraps ballot box keys. The others
- * sign: `stamps` ballots, `access` links and sign-ins, `checkpoints` audit checkpoints, `decisions`
- * decisions.
+ * sign: `stamps` ballots, `access` links, sign-ins and imported awards, `checkpoints` audit
+ * checkpoints, `decisions` decisions.
  */
 export class Keys extends Construct {
   readonly records: Key;

@@ -54,6 +54,7 @@ export const migrateTable = async (
   const input: MigrateDataInput = {
     version: productVersion,
     firstUpgrade: format === 1,
+    trustImportedAwards: format < 4,
   };
   const output = await invoke("MigrateData", input).catch((error: unknown) => {
     throw new StartFailure(

@@ -69,3 +69,19 @@ it("passes other events to the step, and responds to no URL outside AWS", async 
   await invoke({ ...event("Update"), ResponseURL: "https://elsewhere.example/" });
   expect(responses).toEqual([]);
 });
+
+it.each([
+  ["3.9", { older: true }],
+  ["4.11", { first: false }],
+])("selects the input of an update from revision %s", async (Revision, input) => {
+  const update = event("Update");
+  const outcome = await aHandler(echo).invoke({
+    ...update,
+    ResourceProperties: {
+      ...update.ResourceProperties,
+      InputOnUpdateFrom: '{"3.9":{"older":true}}',
+    },
+    OldResourceProperties: { Revision },
+  });
+  expect(outcome).toEqual({ Status: "SUCCESS", Data: { Result: JSON.stringify(input) } });
+});

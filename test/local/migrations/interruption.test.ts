@@ -23,10 +23,10 @@ const start = (dataDir: string) =>
 const comparableRows = (data: string) =>
   readRows(data)
     .filter(({ ttl }) => ttl === undefined)
-    .map(({ stamp, ...row }) =>
+    .map(({ stamp, signature, ...row }) =>
       /^(SEAT-LOG|HEAD#seats)/u.test(row.PK)
         ? [row.PK, row.SK]
-        : { ...row, isSigned: stamp !== undefined },
+        : { ...row, isSigned: (stamp ?? signature) !== undefined },
     );
 
 const setTableMarker = (host: Host, format: number) =>
@@ -84,7 +84,8 @@ it("changes nothing when every migration runs a second time", async () => {
   const once = readRows(folder.data);
   await setTableMarker(host, 1);
   const version = once.find(({ PK }) => PK === formatMarkerKey.PK)?.["writtenBy"];
-  expect(await host.invoke("MigrateData", { version, firstUpgrade: true })).toEqual({
+  const input = { version, firstUpgrade: true, trustImportedAwards: true };
+  expect(await host.invoke("MigrateData", input)).toEqual({
     from: 1,
     to: currentDataFormat,
     applied: migrations.filter(({ scope }) => scope === "table").map(({ name }) => name),
@@ -100,6 +101,16 @@ it("signs no links when only the table's marker claims format 1", async () => {
   }
   await (await start(folder.data)).close();
   expect(readRows(folder.data).filter(({ stamp }) => stamp !== undefined)).toEqual([]);
+});
+
+it("signs no award when only the table's marker claims an older format", async () => {
+  await using folder = await unpackOldFolder("format-2-open-vote");
+  writeFileSync(join(folder.data, "format.json"), '{"format":4,"writtenBy":"0.1.0"}');
+  await (await start(folder.data)).close();
+  const rows = readRows(folder.data);
+  expect(rows.find(({ PK }) => PK === formatMarkerKey.PK)?.["format"]).toBe(currentDataFormat);
+  const imported = rows.filter(({ SK, decidedHere }) => SK.startsWith("AWARD#") && !decidedHere);
+  expect(imported.map(({ signature }) => signature)).toEqual([undefined]);
 });
 
 it.each(["format-2-open-vote", "format-1-open-vote"] as const)(

@@ -55,7 +55,7 @@ const verifyAll = async (host: Host) => {
     ({ PK, SK }) => ["NOMINATION", "SESSION", "DECISION"].includes(SK) && PK.startsWith(`${SK}#`),
   );
   const differences: string[] = [];
-  for (const asked of ["seats", ...records.map(({ id }) => String(id))]) {
+  for (const asked of ["seats", "decisions", ...records.map(({ id }) => String(id))]) {
     const output = VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked }));
     const found =
       "checks" in output ? output.checks.flatMap((one) => one.differences) : [output.outcome];
@@ -116,6 +116,12 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
 
     it("verifies every record", async () => {
       expect(await verifyAll(upgraded.host)).toEqual([]);
+    });
+
+    it("still shows the award from the old registry file on the public page", async () => {
+      const browser = createBrowser(upgraded.host.url);
+      const { text } = await browser.open("/units/lien-minh-htx-dak-nong/awards");
+      expect(text).toMatch(/Ghi theo hồ sơ cũ.*178\/QĐ-LMHTXVN/su);
     });
 
     if (name === "format-1-played") {

@@ -5,7 +5,7 @@ import {
   type TableMigrationName,
 } from "../../../../schemas/runtime/data-format.ts";
 import { registryLayoutKey } from "../../../../schemas/runtime/tables.ts";
-import type { DataFormatStore } from "../../../ports/migrations.ts";
+import type { DataFormatStore, MigrationOptions } from "../../../ports/migrations.ts";
 import {
   beginSeatLog,
   indexEvents,
@@ -17,7 +17,7 @@ import {
   signLegacyLinks,
   sumStages,
 } from "./to-format-2.ts";
-import { indexTasks } from "./to-format-4.ts";
+import { indexTasks, signImportedAwards } from "./to-format-4.ts";
 
 const implementations: Readonly<
   Record<TableMigrationName, (context: MigrationContext) => Promise<void>>
@@ -31,11 +31,12 @@ const implementations: Readonly<
   "sum-stages": sumStages,
   "mark-issued-awards": markIssuedAwards,
   "index-tasks": indexTasks,
+  "sign-imported-awards": signImportedAwards,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */
 export const dynamoDataFormat = (
-  deps: Omit<MigrationContext, "firstUpgrade">,
+  deps: Omit<MigrationContext, keyof MigrationOptions>,
 ): DataFormatStore => ({
   readMarker: () => deps.table.get(FormatMarker, formatMarkerKey),
   writeMarker: (marker) => deps.table.write([{ put: { ...formatMarkerKey, ...marker } }]),

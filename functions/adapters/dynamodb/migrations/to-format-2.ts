@@ -15,6 +15,7 @@ import { buildPastAward } from "../../../../schemas/rules/issued-award.rules.ts"
 import { canonicalJson, chainEntries } from "../../../../schemas/values/audit-chain.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import type { MigrationOptions } from "../../../ports/migrations.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { signedFields } from "../dynamo-links.ts";
@@ -22,7 +23,7 @@ import { buildChainHeadWrite } from "../dynamo-pending-heads.ts";
 import { buildIndexKeys } from "../dynamo-nominations.ts";
 import { BodySessionsRow } from "../dynamo-sessions.ts";
 import { sha256Hex, type ItemKey, keys } from "../keys.ts";
-import type { RecordSigner } from "../../kms/kms-record-signing.ts";
+import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
 import { buildInitialEvent, loadSeatLogHead } from "../registry/dynamo-seat-log.ts";
 import { createRegistryImporter } from "../registry/load-registry-file.ts";
 import { buildAwardKey } from "../registry/registry-writes.ts";
@@ -31,31 +32,29 @@ import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import type { TableScanner } from "./scan-table.ts";
 
-export type MigrationContext = {
+export type MigrationContext = MigrationOptions & {
   readonly table: WorkTable;
   readonly scanner: TableScanner;
   readonly clock: Clock;
-  readonly signAccess: RecordSigner;
-  /** See `MigrateDataInput`. */
-  readonly firstUpgrade: boolean;
+  readonly access: RecordSigning;
 };
 
 /** Signs the emailed links of format 1, because an unsigned link no longer grants access. */
 export const signLegacyLinks = async (context: MigrationContext): Promise<void> => {
-  const { table, scanner, signAccess, firstUpgrade } = context;
+  const { table, scanner, access, firstUpgrade } = context;
   if (!firstUpgrade) return;
   for await (const links of scanner.pages(Link, { PK: "LINK#", SK: "LINK" })) {
     const unsigned = links.filter(({ stamp }) => stamp === undefined);
     await mapInBatches(unsigned, async (link) => {
-      const stamp = await signAccess(signedFields(link));
+      const stamp = await access.stamp(signedFields(link));
       await table.write([{ at: keys.link(link.hash), set: { stamp }, when: "present" }]);
     });
   }
 };
 
 /** Loading any file, even an empty one, rebuilds the registry's indexes and sums when their layout is outdated. */
-export const indexRegistry = ({ table, clock }: MigrationContext): Promise<void> =>
-  createRegistryImporter(table, clock)(RegistryFile.parse({}));
+export const indexRegistry = ({ table, clock, access }: MigrationContext): Promise<void> =>
+  createRegistryImporter(table, clock, access)(RegistryFile.parse({}));
 
 /** Format 1 had no log of seats. Without a first entry, verification would report every seat as unlogged. */
 export const beginSeatLog = async ({ table, clock }: MigrationContext): Promise<void> => {

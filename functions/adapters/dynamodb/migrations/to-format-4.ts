@@ -3,6 +3,7 @@ import { StageRecord } from "../../../../schemas/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { buildAppraisalKeys, buildRecipientKeys } from "../desk/task-keys.ts";
 import { keys } from "../keys.ts";
+import { AwardRow, signedAwardFields } from "../registry/dynamo-imported-awards.ts";
 import { indexNominations, type MigrationContext } from "./to-format-2.ts";
 
 /**
@@ -25,4 +26,17 @@ export const indexTasks = async (context: MigrationContext): Promise<void> => {
     });
   }
   await indexNominations(context);
+};
+
+/** Signs the awards that earlier formats loaded from a file, because unsigned ones are not public. */
+export const signImportedAwards = async (context: MigrationContext): Promise<void> => {
+  const { table, scanner, access, trustImportedAwards } = context;
+  if (!trustImportedAwards) return;
+  for await (const rows of scanner.pages(AwardRow, { PK: "ORG#", SK: "AWARD#" })) {
+    const unsigned = rows.filter((row) => !row.decidedHere && row.signature === undefined);
+    await mapInBatches(unsigned, async ({ PK, SK, ...award }) => {
+      const signature = await access.stamp(signedAwardFields(award));
+      await table.write([{ at: { PK, SK }, set: { signature }, when: "present" }]);
+    });
+  }
 };

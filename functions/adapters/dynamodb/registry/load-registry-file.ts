@@ -3,17 +3,10 @@ import { fairnessRules } from "../../../../schemas/catalogue/fairness-rules.ts";
 import { Objection } from "../../../../schemas/objection.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import { registryLayoutVersion, type RegistryFile } from "../../../../schemas/registry-file.ts";
-import {
-  Organisation,
-  PastAward,
-  Person,
-  PersonRole,
-  RoleName,
-} from "../../../../schemas/registry.ts";
+import { Organisation, Person, PersonRole, RoleName } from "../../../../schemas/registry.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import {
-  mergeLoadedAward,
   mergeLoadedDecisionMaker,
   mergeLoadedPerson,
   mergeLoadedRole,
@@ -24,6 +17,8 @@ import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
 import type { RegistryImporter } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
+import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
+import { signLoadedAwards } from "./dynamo-imported-awards.ts";
 import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
 import {
   buildImportEvent,
@@ -36,7 +31,6 @@ import { buildNameIndexKeys } from "../name-index.ts";
 import { buildObjectionWrite } from "../publications.ts";
 import {
   buildSeatListWrites,
-  buildAwardKey,
   buildSeatKey,
   buildUnitNameWrites,
   buildReindexWrite,
@@ -52,12 +46,19 @@ const EditFlagRow = z.object({ PK: z.string(), SK: z.string(), keptHere: z.boole
 
 /**
  * Creates the function that imports a registry data file, preserving edits made since the file was
- * written.
+ * written. `access` signs its awards.
  */
-export const createRegistryImporter = (table: WorkTable, clock: Clock): RegistryImporter => {
+export const createRegistryImporter = (
+  table: WorkTable,
+  clock: Clock,
+  access: RecordSigning,
+): RegistryImporter => {
   const load = async (loaded: RegistryFile): Promise<void> => {
     const before = await loadSeatLogHead(table);
-    const file = await applyLaterChanges(table, loaded, toLocalDate(clock.now()));
+    const file = {
+      ...(await applyLaterChanges(table, loaded, toLocalDate(clock.now()))),
+      pastAwards: await signLoadedAwards(table, access, loaded.pastAwards),
+    };
     const isOutdated =
       (await table.get(Layout, keys.registryLayout()))?.layout !== registryLayoutVersion;
     const migrationWrites = isOutdated ? await buildMigrationWrites(table) : [];
@@ -182,25 +183,20 @@ const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => 
   ];
 };
 
-/** Merges later changes to people, roles and awards into a data file. */
+/** Merges later changes to people and roles into a data file. */
 const applyLaterChanges = async (
   table: WorkTable,
   file: RegistryFile,
   today: LocalDate,
 ): Promise<RegistryFile> => {
-  const { people, roles, pastAwards } = file;
-  if (people.length + roles.length + pastAwards.length === 0) return file;
-  const [log, knownRoles, knownAwards] = await Promise.all([
+  const { people, roles } = file;
+  if (people.length + roles.length === 0) return file;
+  const [log, knownRoles] = await Promise.all([
     loadSeatEvents(table),
     table.getMany(PersonRole, roles.map(buildSeatKey)),
-    table.getMany(PastAward, pastAwards.map(buildAwardKey)),
   ]);
-  const createLookup = <Row>(rows: readonly Row[], keyOf: (row: Row) => ItemKey) => {
-    const stored = new Map(rows.map((row) => [canonicalJson(keyOf(row)), row]));
-    return (row: Row) => stored.get(canonicalJson(keyOf(row)));
-  };
-  const findStoredRole = createLookup(knownRoles, buildSeatKey);
-  const findStoredAward = createLookup(knownAwards, buildAwardKey);
+  const storedRoles = new Map(knownRoles.map((row) => [canonicalJson(buildSeatKey(row)), row]));
+  const findStoredRole = (row: PersonRole) => storedRoles.get(canonicalJson(buildSeatKey(row)));
   const deciding = new Set(
     roles
       .filter(({ role, until = today }) => isDecidingRole(role) && until >= today)
@@ -212,6 +208,5 @@ const applyLaterChanges = async (
       (deciding.has(row.id) ? mergeLoadedDecisionMaker : mergeLoadedPerson)(row, log),
     ),
     roles: roles.map((row) => mergeLoadedRole(row, findStoredRole(row), log)),
-    pastAwards: pastAwards.map((row) => mergeLoadedAward(row, findStoredAward(row))),
   };
 };

@@ -6,12 +6,13 @@ import { indexOlderDecisions } from "../../../../functions/audit/index-older-dec
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { loadDecisionVerification } from "../../../../functions/decisions/verify/verification.ts";
 import type { IssuedDocument } from "../../../../schemas/decision.ts";
+import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { anApproval, decisionFixture } from "../decision-fixture.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";
 
 const cooperative = { kind: "cooperative", province: "Kon Tum", from: "2010-01-01" } as const;
-const registry = registryInMemory({
+const registryFile = RegistryFile.parse({
   organisations: [
     { ...cooperative, id: "htx-cu", name: "HTX Cũ", until: "2020-12-31" },
     {
@@ -37,6 +38,7 @@ const registry = registryInMemory({
     },
   ],
 });
+const registry = registryInMemory(registryFile);
 
 let stored: Awaited<ReturnType<typeof decisionFixture>>;
 let decisionId: string;
@@ -45,6 +47,7 @@ let decisionId: string;
 // is missing from the registry.
 beforeAll(async () => {
   stored = await decisionFixture();
+  await stored.importRegistryFile(RegistryFile.parse({ pastAwards: registryFile.pastAwards }));
   const nominee = { kind: "collective", name: "HTX Mới", organisationId: "htx-moi" } as const;
   const draft = await stored.draft([await stored.nominate({ nominee })]);
   decisionId = draft.id;
