@@ -8,8 +8,8 @@ Rơ Châm Mẫu;Giám đốc;Doanh thu tăng 20 %
 Siu Mẫu;Kế toán;Giữ sổ 20 năm`;
 
 /**
- * Nominates two people for a medal from one spreadsheet. Returns the path of the list's review
- * page.
+ * Nominates two people for a medal from one spreadsheet, and opens a document before submitting.
+ * Returns the path of the list's review page.
  */
 export const submitNomineeList = async (
   url: string,
@@ -27,6 +27,10 @@ export const submitNomineeList = async (
   const act = ({ action }: { readonly action: string }) => new URL(action).pathname === path;
   await visitor.send(checked, act);
   await uploadAndWaitForChecks(url, path.replace("/nominations/", ""), officer, files);
+  const { links } = await visitor.open(`${path}/files`);
+  const uploaded = links.find(({ href }) => href.startsWith(`${url}${path}/files/`));
+  if (!uploaded) throw new Error("the list's page links to no uploaded file");
+  await visitor.download(uploaded.href);
   await visitor.send(await visitor.open(path), act);
   return waitForReviewPath(url, reviewer, "trong một danh sách");
 };
