@@ -64,7 +64,7 @@ export const UndecidedReason = z.enum([
 ]);
 export type UndecidedReason = z.infer<typeof UndecidedReason>;
 
-/** Why a nomination is stalled, as of the last sweep. */
+/** Why a nomination is stalled, as of the last sweep or the event that caused it. */
 export const Stall = z.object({
   nominationId: Id,
   kind: z.enum(stallKinds),

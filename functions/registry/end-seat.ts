@@ -2,6 +2,7 @@ import type { Actor } from "../../schemas/event.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
 import { dayBefore, toLocalDate } from "../../schemas/values/dates.ts";
+import { type NewStallDeps, recordStallsAtSeats } from "../desk/record-new-stalls.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
 import type { Precondition } from "../ports/seat-log.ts";
@@ -22,7 +23,7 @@ type EndSeatInput = {
  * Throws `IllegalMove` if the seat has already ended or been handed over.
  */
 export const endSeat =
-  ({ registry, clock, mailer }: Pick<Deps, "clock" | "mailer" | "registry">) =>
+  (deps: NewStallDeps & Pick<Deps, "mailer">) =>
   async ({
     holding,
     until,
@@ -31,6 +32,7 @@ export const endSeat =
     proposal,
     precondition,
   }: EndSeatInput): Promise<void> => {
+    const { registry, clock, mailer } = deps;
     const { person, role } = holding;
     const yesterday = dayBefore(toLocalDate(clock.now()));
     const lastDay = until < yesterday ? yesterday : until;
@@ -50,4 +52,5 @@ export const endSeat =
       { actor, facts, proposal, mails, precondition },
     );
     await mailer.sendQueued(...mails);
+    if (lastDay === yesterday) await recordStallsAtSeats(deps)([role]);
   };

@@ -1,11 +1,16 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { Stall } from "../../../schemas/stage.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { votingScopes, withAwaitedSeat } from "../../nominations/follow/desk-actions.rules.ts";
 import { findVoteObstacle } from "../../nominations/follow/vote-obstacle.rules.ts";
-import { isStallCurrent, stalledVisit } from "../../nominations/follow/stall.rules.ts";
+import {
+  isStallCurrent,
+  isWithinGrace,
+  stalledVisit,
+} from "../../nominations/follow/stall.rules.ts";
 import type { SessionScope } from "../../nominations/waiting/waiting.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -96,13 +101,16 @@ const loadVoteObstacle = async (
   return findVoteObstacle(nomination, cluster, { campaign, seats, now });
 };
 
-/** Loads the histories of the nominations that have just changed within their stage. */
+/** Loads the histories of the nominations that have just changed or just left their grace period. */
 const loadRecentHistories = async (deps: RowDeps, nominations: readonly ListedNomination[]) => {
-  const cutoff = addSeconds(deps.clock.now(), -recentSeconds);
+  const now = deps.clock.now();
+  const cutoff = addSeconds(now, -recentSeconds);
+  const isNewToSweep = (at: Instant) =>
+    at > cutoff || (isWithinGrace(at, cutoff) && !isWithinGrace(at, now));
   const changed = nominations
     .filter(
       ({ since, updatedAt, decisionId }) =>
-        updatedAt > since && updatedAt > cutoff && decisionId === undefined,
+        updatedAt > since && decisionId === undefined && isNewToSweep(updatedAt),
     )
     .toSorted((a, b) => b.updatedAt.localeCompare(a.updatedAt))
     .slice(0, maxHistories);
@@ -114,7 +122,7 @@ const loadRecentHistories = async (deps: RowDeps, nominations: readonly ListedNo
   );
 };
 
-/** Builds the rows of the open nominations that the sweep found stalled, checking each again. */
+/** Builds the rows of the open nominations that have a recorded stall, checking each again. */
 export const loadRecordedRows =
   (deps: RowDeps) =>
   async (stalls: readonly Stall[], surroundings: Surroundings): Promise<DeskRow[]> => {

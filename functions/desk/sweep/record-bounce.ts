@@ -1,16 +1,18 @@
 import { RecordBounceInput, RecordBounceOutput } from "../../../schemas/runtime/steps.ts";
-import * as providers from "../../adapters/providers.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { newStallDependencies, recordStallsAtSeats } from "../record-new-stalls.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { classifyFeedback } from "./bounce.rules.ts";
 
-const dependencies = [providers.clock, providers.mailRecords, providers.nominations];
-
-/** Records a bounce or complaint as an event on each nomination that it concerned. Idempotent. */
+/**
+ * Records a bounce or complaint as an event on each nomination that it concerned, and as a stall of
+ * those that wait for its recipient. Idempotent.
+ */
 export const recordBounce =
-  (deps: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof newStallDependencies>) =>
   async (input: RecordBounceInput): Promise<RecordBounceOutput> => {
     const feedback = classifyFeedback(input);
     if (feedback === "delivered") return { noted: 0 };
@@ -24,6 +26,9 @@ export const recordBounce =
       const facts = { mail: record.id, kind: record.kind, person: record.personId };
       if (await addBounceEvent(deps, nominationId, facts)) noted += 1;
     }
+    const today = toLocalDate(deps.clock.now());
+    const seats = await deps.registry.listSeatsByPerson(record.personId, today);
+    await recordStallsAtSeats(deps)(seats, record);
     return { noted };
   };
 
@@ -53,5 +58,5 @@ export const handler = step({
   name: "record-bounce",
   input: RecordBounceInput,
   output: RecordBounceOutput,
-  run: inject(dependencies, recordBounce),
+  run: inject(newStallDependencies, recordBounce),
 });

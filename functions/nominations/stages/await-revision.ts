@@ -4,18 +4,17 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
+import { newStallDependencies, recordNewStalls } from "../../desk/record-new-stalls.ts";
 import { returnedMail } from "../nomination.mails.ts";
 import { buildMailsForOfficers } from "../recipients.ts";
 import { parkTaskToken } from "./wait.ts";
 
 const dependencies = [
-  providers.clock,
+  ...newStallDependencies,
   providers.executions,
   providers.links,
   providers.mailer,
-  providers.nominations,
   providers.publicUrl,
-  providers.registry,
 ];
 
 /**
@@ -38,6 +37,7 @@ export const awaitRevision =
         returnedMail(facts, input.visit),
       )),
     );
+    await recordNewStalls(deps)([nomination]);
     return { parked: true };
   };
 

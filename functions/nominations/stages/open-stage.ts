@@ -8,6 +8,7 @@ import { dueAfterWorkingDays, extendedDueDate } from "../../../schemas/values/wo
 import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { submittedListId } from "../by-sheet/people-list.rules.ts";
+import { newStallDependencies, recordNewStalls } from "../../desk/record-new-stalls.ts";
 import { determineNextHolder } from "../next-holder.ts";
 import { loadRecusedHolders } from "../recusals.ts";
 import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../recipients.ts";
@@ -19,20 +20,16 @@ import { parkTaskToken } from "./wait.ts";
 const desk = { role: "desk", organisationId: nationalAllianceId } as const;
 
 const dependencies = [
-  providers.clock,
+  ...newStallDependencies,
   providers.executions,
   providers.mailer,
-  providers.mailRecords,
-  providers.nominations,
   providers.publicUrl,
-  providers.registry,
-  providers.sessions,
   providers.taskSources,
 ];
 
 /**
  * Workflow step that opens a stage: assigns its holder and due date, stores the task token, and
- * notifies the holder. Idempotent.
+ * notifies the holder. It runs again after a missed deadline, and so records that stall. Idempotent.
  */
 export const openStage =
   (deps: DepsFrom<typeof dependencies>) =>
@@ -67,6 +64,7 @@ export const openStage =
       deps.mailer.send(...mails.flat()),
       sendDigestToHolders(deps)(stage.kind === "signature" ? desk : stage.holder),
     ]);
+    await recordNewStalls(deps)([nomination]);
     return { parked: true };
   };
 

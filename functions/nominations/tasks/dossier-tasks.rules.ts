@@ -124,13 +124,13 @@ export const toObjectionTasks = (
 type StallScope = {
   readonly isDesk: boolean;
   readonly isAdministrator: boolean;
-  /** The seats of the holder's organisation, if the sweep found the holder's seat vacant. */
+  /** The seats of the holder's organisation, if the holder's seat was found vacant. */
   readonly seats: readonly PersonRole[];
 };
 
 /**
- * Builds the task for a dossier that is stuck with someone else. A stall is as old as the last
- * sweep, so the nomination and the seats decide whether it still applies.
+ * Builds the task for a dossier that is stuck with someone else. A recorded stall may be out of
+ * date, so the nomination and the seats decide whether it still applies.
  */
 export const toStallTasks = (
   stall: Stall,

@@ -160,6 +160,7 @@ export const handler = page({
       providers.seatChanges,
       providers.seating,
       providers.sessions,
+      providers.stalls,
       providers.taskSources,
     ],
     answerProposal,

@@ -36,6 +36,7 @@ export type ProposalAnswerDeps = Pick<
   | "seatChanges"
   | "seating"
   | "sessions"
+  | "stalls"
   | "taskSources"
 >;
 
@@ -47,7 +48,7 @@ const proposedHolder = ({ to }: SeatProposal): Person => ({
 
 /** Applies an approved proposal to the registry and stores its answer in the same write. */
 export const applyProposal = async (
-  deps: Pick<Deps, "clock" | "mailer" | "passkeys" | "publicUrl" | "registry" | "seatChanges">,
+  deps: ProposalAnswerDeps,
   proposal: SeatProposal,
   link: Link,
   holding: SeatHolder | undefined,
