@@ -81,6 +81,10 @@ export const Stall = z.object({
 });
 export type Stall = z.infer<typeof Stall>;
 
+/** The finished drafts that were not submitted by their season's deadline. */
+export const MissedDrafts = z.object({ seasonId: Slug, due: Instant, nominationIds: z.array(Id) });
+export type MissedDrafts = z.infer<typeof MissedDrafts>;
+
 /**
  * The number of a season's nominations that have waited at one stage and organisation since the
  * same date.

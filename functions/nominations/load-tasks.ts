@@ -16,6 +16,7 @@ import {
   toStallTasks,
   toSubmissionTasks,
 } from "./tasks/dossier-tasks.rules.ts";
+import { loadMissedDraftTasks } from "./tasks/load-missed-drafts.ts";
 import {
   toEarlierAwardTasks,
   toJoinTasks,
@@ -62,6 +63,7 @@ export const loadTasks =
       deps.nominations.findMany([...new Set(lists.appraisedIds)]),
       loadLinkedTasks(deps, viewer, lists.links),
       loadDraftTasks(deps, lists.drafts),
+      loadMissedDraftTasks(deps, lists.missedDrafts),
       loadSessionTasks(deps, lists.votes, roles),
       loadStuckTasks(deps, lists, roles),
       loadRequestTasks(deps, viewer, lists, roles),
@@ -127,10 +129,11 @@ const queryLists = async (deps: TaskDeps, { person }: Viewer, roles: Roles) => {
       isDesk || isAdministrator ? nominations.listOpenObjections() : [],
       isDesk || isAdministrator ? taskSources.listStalls(maxRows.stalls) : undefined,
       isDesk || isReviewer ? taskSources.listEarlierAwards("waiting", batchSize) : [],
+      isDesk ? taskSources.listMissedDrafts() : [],
       // The request cache keeps these for `loadPendingWork`.
       Promise.all(roles.holding.map((seat) => nominations.listByHolder(seat))),
     ]);
-  const [objections, stalls, earlierAwards, held] = others;
+  const [objections, stalls, earlierAwards, missedDrafts, held] = others;
   const roomInBatch = maxRows.reviewsAndAwards - held.flatMap(({ items }) => items).length;
   return {
     links,
@@ -143,6 +146,7 @@ const queryLists = async (deps: TaskDeps, { person }: Viewer, roles: Roles) => {
     decisions,
     objections,
     stalls,
+    missedDrafts,
     earlierAwards: isReviewer ? earlierAwards : earlierAwards.slice(0, Math.max(0, roomInBatch)),
   };
 };

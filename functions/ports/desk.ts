@@ -1,5 +1,5 @@
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import type { Stall, WaitingCount } from "../../schemas/stage.ts";
+import type { MissedDrafts, Stall, WaitingCount } from "../../schemas/stage.ts";
 import type { Page } from "./paging.ts";
 
 /**
@@ -16,6 +16,10 @@ export type StallStore = {
   readonly saveMany: (
     updates: readonly { readonly nominationId: Id; readonly stall: Stall | undefined }[],
   ) => Promise<void>;
+  /** Replaces a season's list of finished drafts that missed it. */
+  readonly saveMissedDrafts: (missed: MissedDrafts) => Promise<void>;
+  /** Lists those of all seasons, from the query that also serves the open objections. */
+  readonly listMissedDrafts: () => Promise<MissedDrafts[]>;
 };
 
 /** Stores the sweep's counts of open nominations, grouped by what they wait for and since when. */

@@ -28,5 +28,6 @@ export type TaskSources = {
   readonly findProposal: SeatChangeStore["find"];
   readonly listEarlierAwards: EarlierAwardStore["listByState"];
   readonly listStalls: StallStore["listBySeverity"];
+  readonly listMissedDrafts: StallStore["listMissedDrafts"];
   readonly listUnfinishedDecisions: DecisionStore["listUnfinished"];
 };

@@ -202,6 +202,8 @@ it("has reminded the officer and the head before the season closed, and calls it
   expect(await count(unsubmitted.officer, "đã lỡ hạn nộp")).toBe(1);
   // One for each of the two seasons.
   expect(await count(demoUsers.desk, "Có hồ sơ lỡ hạn nộp")).toBe(2);
+  const home = await (await signedInBrowser(host.url, demoUsers.desk)).open("/");
+  expect(home.text).toContain("Xét gia hạn cho hồ sơ lỡ hạn nộp");
   const officer = await signedInBrowser(host.url, unsubmitted.officer);
   const { text } = await officer.open(`/nominations/${unsubmitted.id}`);
   expect(text).toContain("Đã lỡ hạn nộp");

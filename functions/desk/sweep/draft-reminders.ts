@@ -25,13 +25,15 @@ import { excludeStoredMails, sendNewMails } from "./send-new-mails.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
 type DraftDeps = Parameters<typeof loadSubmissionBlockers>[0] &
-  Pick<Deps, "links" | "mailer" | "mailRecords" | "publicUrl">;
+  Pick<Deps, "links" | "mailer" | "mailRecords" | "publicUrl" | "stalls">;
 
 /** Working days after a season's end in which its drafts are still read, to allow for an outage. */
 const followUpWorkingDays = 3;
 const pageSize = 200;
 /** Time that one run spends on drafts. The next run skips those that were reminded. */
 const budgetSeconds = 45;
+/** Keeps a season's list of missed drafts small, since every page of the desk reads it. */
+const maxMissedDrafts = 30;
 const linkGraceSeconds = 60 * 86_400;
 
 /**
@@ -47,6 +49,7 @@ export const sendDraftReminders = async (
   const stopAt = addSeconds(now, budgetSeconds);
   let sent = 0;
   for (const season of (await deps.registry.listSeasons()).filter((one) => isEnding(one, now))) {
+    const missedIds: string[] = [];
     let cursor: string | undefined;
     do {
       const page = await deps.nominations.listByStage(season.id, "draft", {
@@ -54,13 +57,20 @@ export const sendDraftReminders = async (
         cursor,
       });
       const drafts = await deps.nominations.findMany(page.items.map(({ id }) => id));
-      const counts = await mapInBatches(
+      const results = await mapInBatches(
         drafts.filter(({ state }) => state === "draft"),
         (draft) => attempt("Remind of draft", () => followUpDraft(deps, draft, season), draft.id),
       );
-      sent += counts.reduce<number>((sum, count) => sum + (count ?? 0), 0);
+      sent += results.reduce((sum, result) => sum + (result?.sent ?? 0), 0);
+      missedIds.push(...results.flatMap((result) => result?.missedId ?? []));
       cursor = page.next;
     } while (cursor !== undefined && deps.clock.now() < stopAt);
+    if (missedIds.length === 0) continue;
+    await deps.stalls.saveMissedDrafts({
+      seasonId: season.id,
+      due: endOfDay(season.closes),
+      nominationIds: missedIds.slice(0, maxMissedDrafts),
+    });
   }
   return sent;
 };
@@ -75,22 +85,23 @@ const isEnding = ({ closes }: Season, now: Instant): boolean => {
   return hasBegun && workingDaysBetween(due, now) <= followUpWorkingDays;
 };
 
+/** Returns the number of emails, and the draft's id if it was finished but missed its season. */
 const followUpDraft = async (
   deps: DraftDeps,
   draft: Nomination,
   season: Season,
-): Promise<number> => {
+): Promise<{ readonly sent: number; readonly missedId?: string }> => {
   const now = deps.clock.now();
   const deadline = draftDeadline(draft, season, now);
   const { due, isOverdue, passesOn } = deadline;
   // A people list gets one email.
   const subjectId = draft.listId ?? draft.id;
   if (isOverdue) {
-    if (!passesOn || now < passesOn.at) return 0;
+    if (!passesOn || now < passesOn.at) return { sent: 0 };
     const progress = await loadProgress(deps, draft);
-    if (progress === "incomplete") return 0;
+    if (progress === "incomplete") return { sent: 0 };
     const day = toLocalDate(due);
-    return sendNewMails(deps, [
+    const sent = await sendNewMails(deps, [
       ...(await buildMailsForOfficers(deps)(draft, (context) =>
         draftMissedMail(context, { id: `missed-${subjectId}-${day}`, due, progress }),
       )),
@@ -98,18 +109,20 @@ const followUpDraft = async (
         seasonMissedMail(context, { id: `missed-${day}-${season.id}`, due, progress }),
       )),
     ]);
+    return { sent, missedId: draft.id };
   }
   const toHead = await remindHead(deps, draft, due);
   const number = countDueReminders(deadline, now);
-  if (number === 0) return toHead;
+  if (number === 0) return { sent: toHead };
   const buildMails = (progress: DraftProgress) =>
     buildMailsForOfficers(deps)(draft, (context) =>
       draftReminderMail(context, { id: `draft-reminder-${subjectId}-${number}`, due, progress }),
     );
   // The ids do not depend on the progress, which takes many reads.
   const isDue = (await excludeStoredMails(deps, await buildMails("incomplete"))).length > 0;
-  if (!isDue) return toHead;
-  return toHead + (await sendNewMails(deps, await buildMails(await loadProgress(deps, draft))));
+  if (!isDue) return { sent: toHead };
+  const mails = await buildMails(await loadProgress(deps, draft));
+  return { sent: toHead + (await sendNewMails(deps, mails)) };
 };
 
 const loadProgress = async (deps: DraftDeps, draft: Nomination): Promise<DraftProgress> => {

@@ -45,7 +45,7 @@ export const toHeldTasks = ({ reviews, returned, more }: PendingWork, now: Insta
 ];
 
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
-const missedDraftDays = 60;
+export const missedDraftDays = 60;
 
 /** Builds the task for a draft, whose deadline is the end of its season. */
 export const toDraftTasks = (

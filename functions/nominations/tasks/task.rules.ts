@@ -9,6 +9,7 @@ export type TaskKind =
   | "revision"
   | "draft"
   | "missedDraft"
+  | "missedSeason"
   | "pledge"
   | "submission"
   | "join"
@@ -85,8 +86,8 @@ export const groupTasks = (items: readonly TaskItem[], now: Instant): readonly T
 };
 
 const urgencyKey = ({ kind, due, stalledSince }: TaskItem, now: Instant): string => {
-  // Its author can no longer submit it, so it must not push other work down.
-  if (kind === "missedDraft") return "3";
+  // A missed season may rightly stay closed, so it must not push other work down.
+  if (kind === "missedDraft" || kind === "missedSeason") return "3";
   const blockedSince = stalledSince ?? (due !== undefined && due < now ? due : undefined);
   if (blockedSince !== undefined) return `0 ${blockedSince}`;
   return due === undefined ? "2" : `1 ${due}`;

@@ -64,9 +64,10 @@ const Deadline = (props: Pick<Props, "now" | "task"> & { readonly language: Lang
   const days = due === undefined ? 0 : workingDaysBetween(now, due);
   const daysLeft = uiMessages[language].daysLeft(days);
   const late = days < 0 ? daysLeft : pendingReviewMessages[language].states.late;
+  const isMissedSeason = kind === "missedDraft" || kind === "missedSeason";
   const alert =
     stalledSince === undefined
-      ? isOverdue && kind !== "missedDraft" && late.charAt(0).toUpperCase() + late.slice(1)
+      ? isOverdue && !isMissedSeason && late.charAt(0).toUpperCase() + late.slice(1)
       : messages.stalledSince(formatShortDate(toLocalDate(stalledSince)));
   const isToday = due !== undefined && toLocalDate(due) === toLocalDate(now);
   const isNear = !isOverdue && (isToday || (days > 0 && days <= countdownDays));

@@ -1,10 +1,11 @@
 import * as z from "zod";
 import { Id } from "../../../../schemas/primitives.ts";
-import { Stall, stallKinds } from "../../../../schemas/stage.ts";
+import { MissedDrafts, Stall, stallKinds } from "../../../../schemas/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { StallStore } from "../../../ports/desk.ts";
 import { keys, indexPartitions } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
+import { listDeskAlerts } from "./desk-alerts.ts";
 
 /** The row of a nomination that is stalled, or once was. */
 const StallRow = z.object({ nominationId: Id, stall: Stall.optional() });
@@ -34,6 +35,19 @@ export const dynamoStalls = (table: WorkTable): StallStore => {
     listBySeverity: async (limit, cursor) => {
       const { items, next } = await table.query(StallRow, { ...stallsQuery, limit, cursor });
       return { items: toStalls(items), ...(next !== undefined && { next }) };
+    },
+    listMissedDrafts: () => listDeskAlerts(table, MissedDrafts, "MISSED-DRAFTS"),
+    saveMissedDrafts: (missed) => {
+      const { seasonId, due } = missed;
+      const put = {
+        PK: keys.season(seasonId).PK,
+        SK: "MISSED-DRAFTS",
+        holderPK: indexPartitions.holderOfDeskAlerts(),
+        // Sorts between the objections and the emails, so that many bounces cannot hide it.
+        holderSK: `MISSED#${due}#${seasonId}`,
+        ...missed,
+      };
+      return table.write([{ put }]);
     },
     saveMany: async (updates) => {
       await mapInBatches(updates, ({ nominationId, stall }) =>

@@ -58,6 +58,7 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
     findProposal: dynamoSeatChanges(table).find,
     listEarlierAwards: dynamoEarlierAwards(table, clock).listByState,
     listStalls: dynamoStalls(table).listBySeverity,
+    listMissedDrafts: dynamoStalls(table).listMissedDrafts,
     listUnfinishedDecisions: dynamoDecisions(table, clock).listUnfinished,
   };
 };

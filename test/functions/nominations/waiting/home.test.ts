@@ -5,6 +5,7 @@ import { sendDigestNow } from "../../../../functions/nominations/daily-digest.ts
 import { resendOwnLinks } from "../../../../functions/nominations/waiting/resend-links.ts";
 import { nameStandIn } from "../../../../functions/registry/stand-in/name-stand-in.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { endOfDay } from "../../../../schemas/values/dates.ts";
 import { aDraft, stageRecordFor } from "../../../support/a-nomination.ts";
 import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -59,6 +60,23 @@ describe("the home page", () => {
     await deps.nominations.save({ after: aDraft(), events: [] });
     deps.setNow("2023-01-14T03:00:00.000Z");
     expect(await deps.rows("hoa")).toEqual(["Đã lỡ hạn nộp: HTX Pô Kô"]);
+  });
+
+  it("offers the desk to extend a season that a finished draft missed, until it is extended", async () => {
+    const { id, seasonId } = await deps.nominations.save({ after: aDraft(), events: [] });
+    const season = (await deps.registry.findSeason(seasonId))!;
+    const due = endOfDay(season.closes);
+    await deps.stalls.saveMissedDrafts({ seasonId, due, nominationIds: [id] });
+    deps.setNow("2023-01-14T03:00:00.000Z");
+    const page = await deps.home("desk");
+    expect(page.headings.slice(1)).toEqual(["Xét gia hạn cho hồ sơ lỡ hạn nộp: HTX Pô Kô"]);
+    expect(page.links[0]).toEqual({
+      text: "Gia hạn đợt xét",
+      href: `/registry/seasons/${seasonId}`,
+    });
+    const seasons = [{ ...season, closes: "2023-01-31" }];
+    await deps.importRegistryFile(RegistryFile.parse({ seasons }));
+    expect(await deps.rows("desk")).toEqual([]);
   });
 
   it("gives a province its reviews, newcomers, earlier awards and missing submission", async () => {
