@@ -4,7 +4,6 @@ import type { Organisation, RoleName, Seat } from "../../schemas/registry.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import type { Deps } from "../ports/deps.ts";
-import { isFrozen } from "./freeze.rules.ts";
 import { loadLinkedTasks } from "./load-linked-tasks.ts";
 import { loadPendingWork } from "./pending-work.ts";
 import {
@@ -17,6 +16,7 @@ import {
   toSubmissionTasks,
 } from "./tasks/dossier-tasks.rules.ts";
 import { loadMissedDraftTasks } from "./tasks/load-missed-drafts.ts";
+import { loadSessionTasks } from "./tasks/load-session-tasks.ts";
 import {
   toEarlierAwardTasks,
   toJoinTasks,
@@ -24,9 +24,8 @@ import {
   toRefusedJoinTasks,
   toVacancyTasks,
 } from "./tasks/registry-tasks.rules.ts";
-import { toSessionTasks } from "./tasks/session-tasks.rules.ts";
 import { groupTasks, type Task, type TaskItem } from "./tasks/task.rules.ts";
-import { isCoveredBySession, type PendingWork } from "./waiting/waiting.rules.ts";
+import type { PendingWork } from "./waiting/waiting.rules.ts";
 
 /** The stores that hold a person's tasks. */
 export type TaskDeps = Pick<
@@ -64,7 +63,7 @@ export const loadTasks =
       loadLinkedTasks(deps, viewer, lists.links),
       loadDraftTasks(deps, lists.drafts),
       loadMissedDraftTasks(deps, lists.missedDrafts),
-      loadSessionTasks(deps, lists.votes, roles),
+      loadSessionTasks(deps, lists.votes, roles.isDesk),
       loadStuckTasks(deps, lists, roles),
       loadRequestTasks(deps, viewer, lists, roles),
       loadSetupTasks(deps, roles),
@@ -117,7 +116,10 @@ const queryLists = async (deps: TaskDeps, { person }: Viewer, roles: Roles) => {
     await Promise.all([
       taskSources.listLinksSentTo(person.email, clock.now()),
       Promise.all(units.map((id) => nominations.listByOwner(id))),
-      Promise.all(roles.opening.map((seat) => taskSources.listQueue(seat, true))),
+      Promise.all([
+        ...roles.opening.map((seat) => taskSources.listQueue(seat, true)),
+        ...(isDesk ? [] : roles.opening.map(taskSources.listPassedOnVotes)),
+      ]),
       Promise.all(alliances.map(taskSources.listAppraisedIds)),
       Promise.all([
         ...units.map(taskSources.listOwnDrafts),
@@ -155,43 +157,6 @@ type Lists = Awaited<ReturnType<typeof queryLists>>;
 const loadDraftTasks = async ({ registry, clock }: TaskDeps, drafts: readonly Nomination[]) => {
   const seasons = await Promise.all(drafts.map(({ seasonId }) => registry.findSeason(seasonId)));
   return drafts.flatMap((draft, index) => toDraftTasks(draft, seasons[index], clock.now()));
-};
-
-/** Loads the tasks for the votes that can be opened today, and the desk's for those that cannot. */
-const loadSessionTasks = async (
-  { registry, sessions, clock }: TaskDeps,
-  queue: readonly ListedNomination[],
-  { isDesk }: Roles,
-): Promise<TaskItem[]> => {
-  const now = clock.now();
-  const tasks = queue.map(async (nomination) => {
-    const { seasonId, route, current } = nomination;
-    const stage = route[current]?.name ?? "council-vote";
-    const body = stage === "council-vote" ? "council" : "cluster";
-    const clusterId = body === "cluster" ? nomination.clusterId : undefined;
-    const [running, { season, campaign, cluster }, nationalSeats] = await Promise.all([
-      sessions.listInProgress([{ seasonId, body, clusterId }]),
-      loadVoteScope(registry, seasonId, clusterId),
-      body === "council" ? registry.listSeatsByOrganisation(nationalAllianceId) : undefined,
-    ]);
-    if (!season || isFrozen(nomination) || isCoveredBySession(running, nomination, stage))
-      return [];
-    // The desk's page has no request to spare for a cluster's voters; the session form counts them.
-    const seats =
-      nationalSeats ?? (isDesk ? undefined : await registry.listNonOfficerSeats(toLocalDate(now)));
-    return toSessionTasks(nomination, { season, campaign, cluster, seats, isDesk }, now);
-  });
-  return (await Promise.all(tasks)).flat();
-};
-
-const loadVoteScope = async (registry: Deps["registry"], seasonId: string, clusterId?: string) => {
-  const season = await registry.findSeason(seasonId);
-  if (!season) return {};
-  const [campaign, cluster] = await Promise.all([
-    registry.findCampaign(season.campaignId),
-    clusterId === undefined ? undefined : registry.findCluster(clusterId, season.year),
-  ]);
-  return { season, campaign, cluster };
 };
 
 /** Loads the tasks for objections and for dossiers that are stuck with someone else. */

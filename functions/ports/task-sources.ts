@@ -17,6 +17,8 @@ export type TaskSources = {
   readonly listLinksSentTo: (email: string, now: Instant) => Promise<Link[]>;
   /** Lists the first nominations that wait for a seat, by due date and without their texts. */
   readonly listQueue: (seat: Seat, votes: boolean) => Promise<ListedNomination[]>;
+  /** Lists a cluster leader's first votes that have passed to the desk's queue. */
+  readonly listPassedOnVotes: (leader: Seat) => Promise<ListedNomination[]>;
   /** Lists the newest drafts that a unit is writing itself. */
   readonly listOwnDrafts: (ownerId: string) => Promise<Nomination[]>;
   /** Lists the nominations that a province's reviewers answered most recently. */

@@ -13,7 +13,12 @@ import { chainEvents } from "../../../schemas/values/audit-chain.ts";
 import { awaitsVote } from "../../../schemas/rules/cluster.rules.ts";
 import { hashNominationRecords } from "../../../schemas/rules/record-hashes.rules.ts";
 import type { NominationStore } from "../../ports/nominations.ts";
-import { awaitedSeat, buildAppraisalKeys, draftPartition } from "./desk/task-keys.ts";
+import {
+  awaitedSeat,
+  buildAppraisalKeys,
+  buildQueueSortKey,
+  draftPartition,
+} from "./desk/task-keys.ts";
 import { buildChangeFeedKeys } from "./dynamo-changes.ts";
 import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
 import { sha256Hex, keys, indexPartitions } from "./keys.ts";
@@ -45,7 +50,7 @@ export const buildIndexKeys = (nomination: Nomination) => ({
         awaitedSeat(nomination, nomination.holder),
         awaitsVote(nomination),
       ),
-      holderSK: `${nomination.due ?? "9999"}#${nomination.id}`,
+      holderSK: buildQueueSortKey(nomination, nomination.holder),
       duePK: indexPartitions.dueOfNomination(nomination.id),
       dueSK: buildDueSortKey(nomination),
     }),

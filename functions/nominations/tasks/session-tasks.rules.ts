@@ -2,7 +2,7 @@ import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Campaign, Cluster, PersonRole, Season } from "../../../schemas/registry.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
-import { isInVotingPeriod, isReadyForVote } from "../waiting/digest.rules.ts";
+import { isReadyForVote } from "../waiting/digest.rules.ts";
 import { toItem } from "./dossier-tasks.rules.ts";
 import type { TaskItem, TaskKind } from "./task.rules.ts";
 
@@ -10,8 +10,8 @@ type VoteScope = {
   readonly season: Season;
   readonly campaign: Campaign | undefined;
   readonly cluster: Cluster | undefined;
-  /** The seats among which the voters are counted. Undefined if they were not loaded. */
-  readonly seats: readonly PersonRole[] | undefined;
+  /** The seats among which the voters are counted. */
+  readonly seats: readonly PersonRole[];
   readonly isDesk: boolean;
 };
 
@@ -28,11 +28,8 @@ export const toSessionTasks = (
   const task = toOpeningTask(nomination, season, isDesk && wait?.passedOn !== undefined, now);
   if (task.kind === "cluster") return [task];
   if (published && published.until >= now) return [];
-  const held = seats?.filter((seat) => isInForce(seat, toLocalDate(now)));
-  const canOpen = held
-    ? isReadyForVote(nomination, cluster, { campaign, seats: held, now })
-    : isInVotingPeriod(nomination, campaign, now);
-  if (canOpen) return [task];
+  const held = seats.filter((seat) => isInForce(seat, toLocalDate(now)));
+  if (isReadyForVote(nomination, cluster, { campaign, seats: held, now })) return [task];
   const paths = { href: `/nominations/${id}`, listHref: "/desk" };
   return isDesk ? [{ ...toItem("stalled", nomination, now), ...paths, stalledSince: since }] : [];
 };

@@ -100,7 +100,7 @@ export const isReadyForVote = (
 };
 
 /** Whether a nomination's publication has ended and its campaign is running. */
-export const isInVotingPeriod = (
+const isInVotingPeriod = (
   { published }: Pick<ListedNomination, "published">,
   campaign: VoteConditions["campaign"],
   now: Instant,

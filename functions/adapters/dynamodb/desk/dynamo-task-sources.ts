@@ -1,3 +1,4 @@
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { Link } from "../../../../schemas/link.ts";
 import {
   ListedNomination,
@@ -14,7 +15,7 @@ import { dynamoEarlierAwards } from "../registry/dynamo-earlier-awards.ts";
 import { dynamoSeatChanges } from "../registry/dynamo-seat-changes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { dynamoStalls } from "./dynamo-stalls.ts";
-import { taskPartitions } from "./task-keys.ts";
+import { passedOnPrefix, taskPartitions } from "./task-keys.ts";
 
 const maxRows = { links: 100, queue: 60, appraised: 40, drafts: 50 };
 
@@ -36,6 +37,20 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
         {
           index: "byHolder",
           partition: indexPartitions.holderOfSeat(seat, votes),
+          projection: listedNominationAttributes(),
+        },
+        maxRows.queue,
+      ),
+    listPassedOnVotes: (leader) =>
+      table.queryAll(
+        ListedNomination,
+        {
+          index: "byHolder",
+          partition: indexPartitions.holderOfSeat(
+            { role: "desk", organisationId: nationalAllianceId },
+            true,
+          ),
+          prefix: passedOnPrefix(leader),
           projection: listedNominationAttributes(),
         },
         maxRows.queue,

@@ -25,6 +25,13 @@ export const awaitedSeat = ({ wait }: Nomination, holder: Seat): Seat =>
     ? { role: "desk", organisationId: nationalAllianceId }
     : holder;
 
+/** Starts the sort key of a leader's votes in the desk's queue. It sorts before any date. */
+export const passedOnPrefix = ({ organisationId }: Seat): string => `0#${organisationId}#`;
+
+/** Sorts a seat's queue by due date, after the votes that have passed to it. */
+export const buildQueueSortKey = ({ id, due = "9999", wait }: Nomination, holder: Seat): string =>
+  `${holder.role === "cluster-voter" && wait?.passedOn ? passedOnPrefix(holder) : ""}${due}#${id}`;
+
 /** Indexes a link that stands for a task under its address. */
 export const buildRecipientKeys = ({ purpose, email, expires, hash }: Link) =>
   linkedTaskKinds.some((kind) => kind === purpose) && {

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { createStallRecorder } from "../../../../functions/desk/sweep/record-stalls.ts";
 import { showHome } from "../../../../functions/nominations/waiting/show-home.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { endOfDay } from "../../../../schemas/values/dates.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -33,6 +34,11 @@ beforeAll(async () => {
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   const recordStalls = await createStallRecorder(deps)([]);
   await recordStalls([{ nomination, stage, adrift: true }]);
+  const wait = { passedOn: { at: deps.clock.now(), to: "desk" } } as const;
+  await deps.waitAt(10, "cluster-vote", { seasonId: "dot-xuat", wait });
+  const { closes } = (await deps.registry.findSeason("nam-2022"))!;
+  const missed = { seasonId: "nam-2022", due: endOfDay(closes), nominationIds: [anId("n", 8)] };
+  await deps.stalls.saveMissedDrafts(missed);
   await deps.applyToJoin(1);
   await deps.enterEarlierAward(1);
   await deps.seats.propose(signedInAs("admin"), "chairman", {
@@ -68,6 +74,14 @@ const measure = async (personId: string) => {
   expect.soft(gzipSync(html).length, personId).toBeLessThanOrEqual(14_000);
   return [personId, requests];
 };
+
+it("the administrator's role costs the desk three more requests", async () => {
+  const desk = signedInAs("desk");
+  const seats = [...desk.seats, ...signedInAs("admin").seats];
+  const request = aPageRequest({ path: "/" }, { ...desk, seats });
+  const { requests } = await meter.measure(() => withRequestCache(() => showHome(deps)(request)));
+  expect(requests).toBeLessThanOrEqual(maxRequests + 3);
+});
 
 it("every role's home page stays within its budget, however many nominations are stored", async () => {
   const measured: unknown[][] = [];

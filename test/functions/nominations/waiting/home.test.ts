@@ -121,6 +121,21 @@ describe("the home page", () => {
     const wait = { passedOn: { at: deps.clock.now(), to: "desk" } } as const;
     await deps.nominations.save({ before: nomination, after: { ...nomination, wait }, events: [] });
     expect(await deps.rows("desk")).toEqual(["Mở phiên bỏ phiếu thay cụm trưởng: HTX Số 1"]);
+    expect(await deps.rows("an-lam-dong")).toEqual(["Mở phiên bỏ phiếu của cụm: HTX Số 1"]);
+    expect(await deps.rows("an-gia-lai")).toEqual([]);
+  });
+
+  it("offers nobody a passed-on vote whose cluster has too few voters", async () => {
+    const wait = { passedOn: { at: deps.clock.now(), to: "desk" } } as const;
+    const { id } = await deps.waitAt(1, "cluster-vote", { wait });
+    const roles = sampleRegistry.roles
+      .filter(({ role, personId }) => role === "cluster-voter" && personId !== "an-lam-dong")
+      .map((seat) => ({ ...seat, until: "2022-10-09" }));
+    await deps.importRegistryFile(RegistryFile.parse({ roles }));
+    const page = await deps.home("desk");
+    expect(page.headings.slice(1)).toEqual(["Gỡ vướng mắc: HTX Số 1"]);
+    expect(page.links[0]?.href).toBe(`/nominations/${id}`);
+    expect(await deps.rows("an-lam-dong")).toEqual([]);
   });
 
   it("puts what stands still first for the desk, and omits a vote that cannot be opened yet", async () => {
