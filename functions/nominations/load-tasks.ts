@@ -1,22 +1,24 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { ListedNomination, Nomination } from "../../schemas/nomination.ts";
 import type { Organisation, RoleName, Seat } from "../../schemas/registry.ts";
+import type { MissedDrafts } from "../../schemas/stage.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import type { Deps } from "../ports/deps.ts";
 import { loadLinkedTasks } from "./load-linked-tasks.ts";
+import { loadSessionTasks } from "./load-session-tasks.ts";
 import { loadPendingWork } from "./pending-work.ts";
 import {
+  isStillMissed,
   toDecisionTasks,
   toDraftTasks,
   toHeldTasks,
+  toMissedSeasonTasks,
   toObjectionTasks,
   toSignatureTasks,
   toStallTasks,
   toSubmissionTasks,
 } from "./tasks/dossier-tasks.rules.ts";
-import { loadMissedDraftTasks } from "./tasks/load-missed-drafts.ts";
-import { loadSessionTasks } from "./tasks/load-session-tasks.ts";
 import {
   toEarlierAwardTasks,
   toJoinTasks,
@@ -44,7 +46,7 @@ export type TaskOverview = {
 
 const batchSize = 100;
 /** Rows read per list whose records need a second read. Together they fit one batch. */
-const maxRows = { stalls: 20, objections: 8, reviewsAndAwards: 60, decisions: 20 };
+const maxRows = { stalls: 20, objections: 8, reviewsAndAwards: 60, decisions: 20, missed: 8 };
 
 /**
  * Loads what waits for a person, for the home page and the daily digest. Every query is bounded.
@@ -62,7 +64,7 @@ export const loadTasks =
       deps.nominations.findMany([...new Set(lists.appraisedIds)]),
       loadLinkedTasks(deps, viewer, lists.links),
       loadDraftTasks(deps, lists.drafts),
-      loadMissedDraftTasks(deps, lists.missedDrafts),
+      ...lists.missedDrafts.map((missed) => loadMissedSeasonTasks(deps, missed)),
       loadSessionTasks(deps, lists.votes, roles.isDesk),
       loadStuckTasks(deps, lists, roles),
       loadRequestTasks(deps, viewer, lists, roles),
@@ -157,6 +159,15 @@ type Lists = Awaited<ReturnType<typeof queryLists>>;
 const loadDraftTasks = async ({ registry, clock }: TaskDeps, drafts: readonly Nomination[]) => {
   const seasons = await Promise.all(drafts.map(({ seasonId }) => registry.findSeason(seasonId)));
   return drafts.flatMap((draft, index) => toDraftTasks(draft, seasons[index], clock.now()));
+};
+
+const loadMissedSeasonTasks = async (
+  { clock, nominations, registry }: TaskDeps,
+  missed: MissedDrafts,
+) => {
+  if (!isStillMissed(missed, await registry.findSeason(missed.seasonId), clock.now())) return [];
+  const drafts = await nominations.findMany(missed.nominationIds.slice(0, maxRows.missed));
+  return toMissedSeasonTasks(missed, drafts, clock.now());
 };
 
 /** Loads the tasks for objections and for dossiers that are stuck with someone else. */

@@ -2,7 +2,7 @@ import type { Actor } from "../../schemas/event.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
 import { dayBefore, toLocalDate } from "../../schemas/values/dates.ts";
-import { type NewStallDeps, recordStallsAtSeats } from "../desk/record-new-stalls.ts";
+import { type NewStallDeps, recordStallsAtSeats } from "../nominations/record-new-stalls.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
 import type { Precondition } from "../ports/seat-log.ts";

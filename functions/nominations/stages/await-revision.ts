@@ -4,7 +4,7 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
-import { newStallDependencies, recordNewStalls } from "../../desk/record-new-stalls.ts";
+import { newStallDependencies, recordNewStalls } from "../record-new-stalls.ts";
 import { returnedMail } from "../nomination.mails.ts";
 import { buildMailsForOfficers } from "../recipients.ts";
 import { parkTaskToken } from "./wait.ts";

@@ -8,7 +8,7 @@ import { dueAfterWorkingDays, extendedDueDate } from "../../../schemas/values/wo
 import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { submittedListId } from "../by-sheet/people-list.rules.ts";
-import { newStallDependencies, recordNewStalls } from "../../desk/record-new-stalls.ts";
+import { newStallDependencies, recordNewStalls } from "../record-new-stalls.ts";
 import { determineNextHolder } from "../next-holder.ts";
 import { loadRecusedHolders } from "../recusals.ts";
 import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../recipients.ts";

@@ -9,8 +9,8 @@ import {
   objectionDeadline,
   signatureDeadline,
 } from "../../../schemas/rules/deadline.rules.ts";
-import type { Stall } from "../../../schemas/stage.ts";
-import { addSeconds, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { MissedDrafts, Stall } from "../../../schemas/stage.ts";
+import { addSeconds, endOfDay, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { isStallCurrent, isWithinGrace } from "../follow/stall.rules.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import { lacksSubmission } from "../province-submission/province-submission.rules.ts";
@@ -45,7 +45,7 @@ export const toHeldTasks = ({ reviews, returned, more }: PendingWork, now: Insta
 ];
 
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
-export const missedDraftDays = 60;
+const missedDraftDays = 60;
 
 /** Builds the task for a draft, whose deadline is the end of its season. */
 export const toDraftTasks = (
@@ -59,6 +59,32 @@ export const toDraftTasks = (
   const kind = isOverdue ? "missedDraft" : "draft";
   return [{ ...toItem(kind, draft, now), ...ownPaths(draft), due }];
 };
+
+/** Whether a season was missed recently and has not been extended since. */
+export const isStillMissed = (
+  { due }: MissedDrafts,
+  season: Season | undefined,
+  now: Instant,
+): boolean =>
+  season !== undefined &&
+  endOfDay(season.closes) === due &&
+  addSeconds(due, missedDraftDays * 86_400) >= now;
+
+/** Builds the desk's tasks for the finished drafts that missed a season. `loaded` are the first of them. */
+export const toMissedSeasonTasks = (
+  { seasonId, due, nominationIds }: MissedDrafts,
+  loaded: readonly Nomination[],
+  now: Instant,
+): TaskItem[] =>
+  loaded
+    .filter(({ state }) => state === "draft")
+    .map((draft) => ({
+      ...toItem("missedSeason", draft, now),
+      href: `/registry/seasons/${seasonId}`,
+      group: seasonId,
+      due,
+      hasMore: nominationIds.length > loaded.length,
+    }));
 
 /** Builds the tasks for appraised dossiers that the province's submission must still list. */
 export const toSubmissionTasks = (

@@ -2,7 +2,7 @@ import { Seat } from "../../../schemas/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import * as providers from "../../adapters/providers.ts";
-import { newStallDependencies } from "../../desk/record-new-stalls.ts";
+import { newStallDependencies } from "../../nominations/record-new-stalls.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";

@@ -1,11 +1,11 @@
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { isFrozen } from "../freeze.rules.ts";
-import { isCoveredBySession } from "../waiting/waiting.rules.ts";
-import { toSessionTasks } from "./session-tasks.rules.ts";
-import type { TaskItem } from "./task.rules.ts";
+import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
+import type { ListedNomination } from "../../schemas/nomination.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
+import { isFrozen } from "./freeze.rules.ts";
+import { isCoveredBySession } from "./waiting/waiting.rules.ts";
+import { toSessionTasks } from "./tasks/session-tasks.rules.ts";
+import type { TaskItem } from "./tasks/task.rules.ts";
 
 /** Loads the tasks for the votes that can be opened today, and the desk's for those that cannot. */
 export const loadSessionTasks = async (

@@ -8,8 +8,8 @@ import type { DepsFrom } from "../platform/inject.ts";
 import { findUnreachedRecipients } from "../platform/mails/unreached.rules.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import type { UndeliveredMails } from "../ports/mail.ts";
-import { areAllHoldersRecused, votingScopes } from "../nominations/follow/desk-actions.rules.ts";
-import { detectStall, isStallCurrent } from "../nominations/follow/stall.rules.ts";
+import { areAllHoldersRecused, votingScopes } from "./follow/desk-actions.rules.ts";
+import { detectStall, isStallCurrent } from "./follow/stall.rules.ts";
 
 /** The providers that `recordNewStalls` and `recordStallsAtSeats` need. */
 export const newStallDependencies = [
