@@ -1,7 +1,8 @@
 import type { MailRecord } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import type { Stall } from "../../schemas/stage.ts";
+import { lacksCluster } from "../../schemas/rules/cluster.rules.ts";
+import type { StageRecord, Stall } from "../../schemas/stage.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import * as providers from "../adapters/providers.ts";
 import type { DepsFrom } from "../platform/inject.ts";
@@ -11,7 +12,7 @@ import type { UndeliveredMails } from "../ports/mail.ts";
 import { areAllHoldersRecused, votingScopes } from "./follow/desk-actions.rules.ts";
 import { detectStall, isStallCurrent } from "./follow/stall.rules.ts";
 
-/** The providers that `recordNewStalls` and `recordStallsAtSeats` need. */
+/** The providers that `recordStallOfStage` and `recordStallsAtSeats` need. */
 export const newStallDependencies = [
   providers.clock,
   providers.mailRecords,
@@ -27,7 +28,7 @@ export type NewStallDeps = DepsFrom<typeof newStallDependencies>;
  * Records the stalls that an event has just caused, so that the desk's pages need not wait for the
  * sweep. `bounced` is an email that the index of undelivered ones may not list yet. Idempotent.
  */
-export const recordNewStalls =
+const recordNewStalls =
   (deps: NewStallDeps) =>
   async (nominations: readonly Nomination[], bounced?: MailRecord): Promise<void> => {
     if (nominations.length === 0) return;
@@ -40,6 +41,19 @@ export const recordNewStalls =
     await deps.stalls.saveMany(
       found.flatMap((stall) => (stall ? [{ nominationId: stall.nominationId, stall }] : [])),
     );
+  };
+
+/** Records the stall of a stage that was just opened or timed out. A sound one costs no query. */
+export const recordStallOfStage =
+  (deps: NewStallDeps) =>
+  async (nomination: Nomination, { holder, recused, due }: StageRecord): Promise<void> => {
+    const now = deps.clock.now();
+    const mayBeStalled =
+      due < now ||
+      recused !== undefined ||
+      lacksCluster(nomination) ||
+      (await deps.registry.listSeatHolders(holder, toLocalDate(now))).length === 0;
+    if (mayBeStalled) await recordNewStalls(deps)([nomination]);
   };
 
 /** Records the new stalls among the first page of reviews and of votes that each seat holds. */

@@ -4,7 +4,7 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
-import { newStallDependencies, recordNewStalls } from "../record-new-stalls.ts";
+import { newStallDependencies, recordStallOfStage } from "../record-new-stalls.ts";
 import { returnedMail } from "../nomination.mails.ts";
 import { buildMailsForOfficers } from "../recipients.ts";
 import { parkTaskToken } from "./wait.ts";
@@ -37,7 +37,7 @@ export const awaitRevision =
         returnedMail(facts, input.visit),
       )),
     );
-    await recordNewStalls(deps)([nomination]);
+    await recordStallOfStage(deps)(nomination, wait.stage);
     return { parked: true };
   };
 

@@ -8,7 +8,7 @@ import { dueAfterWorkingDays, extendedDueDate } from "../../../schemas/values/wo
 import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { submittedListId } from "../by-sheet/people-list.rules.ts";
-import { newStallDependencies, recordNewStalls } from "../record-new-stalls.ts";
+import { newStallDependencies, recordStallOfStage } from "../record-new-stalls.ts";
 import { determineNextHolder } from "../next-holder.ts";
 import { loadRecusedHolders } from "../recusals.ts";
 import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../recipients.ts";
@@ -64,7 +64,7 @@ export const openStage =
       deps.mailer.send(...mails.flat()),
       sendDigestToHolders(deps)(stage.kind === "signature" ? desk : stage.holder),
     ]);
-    await recordNewStalls(deps)([nomination]);
+    await recordStallOfStage(deps)(nomination, stage);
     return { parked: true };
   };
 
