@@ -13,12 +13,10 @@ const folder = join(import.meta.dirname, "../../.readme");
 
 /** The README's screenshots: file name, page, viewport and the element to scroll to. */
 const pictures = [
-  { as: "home", page: "home" },
+  { as: "home", page: "home-officer" },
   { as: "nomination", page: "show-in-stage" },
-  { as: "files", page: "files-returned", from: "#minutes" },
   { as: "review", page: "review" },
   { as: "ballot", page: "ballot", from: "form.ballot section" },
-  { as: "verify", page: "decision-verified" },
   { as: "desk", page: "desk", wide: true },
 ] as const;
 
