@@ -6,7 +6,7 @@ import type { Nomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { ScoringScale } from "../../schemas/scale.ts";
 import { type DetailField, getNominationDetails } from "./editing.rules.ts";
-import { currentFiles } from "./file-order.rules.ts";
+import { currentFiles } from "./documents/file-order.rules.ts";
 
 /** An uploaded file that failed its check. */
 export type RefusedFile = Extract<DossierFile, { state: "refused" }>;

@@ -1,8 +1,8 @@
 import { maxMeritChars } from "../../schemas/merit.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import type { FieldError } from "../platform/components/field.tsx";
-import { meritMessages } from "./merit.messages.ts";
-import { isMeritTooLong } from "./merit.rules.ts";
+import { meritMessages } from "./describe/merit.messages.ts";
+import { isMeritTooLong } from "./describe/merit.rules.ts";
 import { unprintableErrors } from "../platform/messages/unprintable.messages.ts";
 
 export const meritErrors = (merit: string, language: Language): FieldError[] =>

@@ -18,7 +18,7 @@ import { isFrozen } from "../../nominations/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { startDecision } from "./start-decision.ts";
 import { loadUndecidedNominations } from "./undecided-nominations.ts";
-import { withMerit } from "../../nominations/merit.rules.ts";
+import { withMerit } from "../../nominations/describe/merit.rules.ts";
 
 const dependencies = [
   providers.clock,

@@ -3,7 +3,7 @@ import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import { formatDetailError } from "../describe/describe.messages.ts";
 import { dossierMessages } from "../dossier.messages.ts";
-import { meritMessages } from "../merit.messages.ts";
+import { meritMessages } from "../describe/merit.messages.ts";
 import { formatObstacle, startMessages } from "../start/start.messages.ts";
 import type { PeopleColumn, PersonProblem } from "./check-people.rules.ts";
 

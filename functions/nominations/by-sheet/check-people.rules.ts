@@ -8,7 +8,7 @@ import {
 } from "../../../schemas/values/normalise-text.ts";
 import type { DetailError } from "../describe/details.rules.ts";
 import type { DetailField } from "../editing.rules.ts";
-import { isMeritTooLong } from "../merit.rules.ts";
+import { isMeritTooLong } from "../describe/merit.rules.ts";
 import { checkEligibility, type NominationObstacle } from "../start/eligibility.rules.ts";
 import { formatPastAwards } from "../start/new-nomination.rules.ts";
 

@@ -13,7 +13,7 @@ import { countMissingDocuments, type SlotEntry } from "../checklist.rules.ts";
 import { dossierMessages } from "../dossier.messages.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../follow/nomination.messages.ts";
 import { listMessages } from "../list/list.messages.ts";
-import { meritMessages } from "../merit.messages.ts";
+import { meritMessages } from "../describe/merit.messages.ts";
 import { bySheetMessages } from "./by-sheet.messages.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 

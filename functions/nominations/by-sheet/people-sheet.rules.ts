@@ -1,7 +1,7 @@
 import type { ListedPerson } from "../../../schemas/people-list.ts";
 import type { SheetDataRow, TableSpec } from "../../platform/pure/tables/rows-by-header.ts";
 import { parseDetailsForm } from "../describe/details.rules.ts";
-import { normaliseMerit, withMerit } from "../merit.rules.ts";
+import { normaliseMerit, withMerit } from "../describe/merit.rules.ts";
 import { maxPeoplePerList, peopleSheetText } from "./by-sheet.messages.ts";
 import type { PeopleColumn, PeopleSheetRow } from "./check-people.rules.ts";
 

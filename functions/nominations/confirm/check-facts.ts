@@ -10,7 +10,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
 import { isEditable } from "../editing.rules.ts";
 import { buildMailsForWriter } from "../recipients.ts";
-import { currentFiles } from "../file-order.rules.ts";
+import { currentFiles } from "../documents/file-order.rules.ts";
 import { type ConfirmableFact, listConfirmableFacts } from "./writing.rules.ts";
 import { writingMessages } from "./writing.messages.ts";
 import { factsAnsweredMail } from "./confirm.mails.ts";

@@ -15,7 +15,7 @@ import { changeDraft, refuseSealed } from "../change-draft.ts";
 import { editableFields, isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
 import { meritErrors } from "../merit.page.tsx";
-import { isValidMerit } from "../merit.rules.ts";
+import { isValidMerit } from "./merit.rules.ts";
 import {
   confirmedDocuments,
   findConfirmingHead,

@@ -9,7 +9,7 @@ import {
   editableFields,
   isEditable,
 } from "../editing.rules.ts";
-import { withMerit } from "../merit.rules.ts";
+import { withMerit } from "./merit.rules.ts";
 import { findUnprintable } from "../../../schemas/values/printable.ts";
 
 /** Maximum length of each nomination field, matching the `NominationDetails` schema. */

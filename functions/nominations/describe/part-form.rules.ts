@@ -18,8 +18,8 @@ import {
 import { reportNumberField } from "../../platform/pure/number-input.ts";
 import { detailFieldLabel, dossierMessages } from "../dossier.messages.ts";
 import { getNominationDetails } from "../editing.rules.ts";
-import { meritMessages } from "../merit.messages.ts";
-import { isValidMerit, normaliseMerit } from "../merit.rules.ts";
+import { meritMessages } from "./merit.messages.ts";
+import { isValidMerit, normaliseMerit } from "./merit.rules.ts";
 import { describeMessages } from "./describe.messages.ts";
 import { type DetailError, maxDetailChars, parseDetailsForm } from "./details.rules.ts";
 import type { ReportPart } from "./parts.rules.ts";

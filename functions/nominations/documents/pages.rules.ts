@@ -6,7 +6,7 @@ import {
   maxFilesPerDossier,
   maxEvidenceFiles,
 } from "../../../schemas/dossier.ts";
-import { currentFiles } from "../file-order.rules.ts";
+import { currentFiles } from "./file-order.rules.ts";
 
 /** Returns the maximum number of files in a document slot. */
 export const maxFilesInSlot = (slot: Slot): number =>

@@ -13,7 +13,7 @@ import { AnswerObjectionLink } from "../questions.page.tsx";
 import { UnpledgedNotice } from "../unpledged.page.tsx";
 import { AlreadyRemindedNotice } from "../reminded.page.tsx";
 import { UnlistedNotice } from "../unlisted.page.tsx";
-import { filesOfVersion } from "../file-order.rules.ts";
+import { filesOfVersion } from "../documents/file-order.rules.ts";
 import { QuestionsSection, OpenQuestionNotice } from "./questions-section.page.tsx";
 import { HistoryFolds, TrackFold } from "./history.page.tsx";
 import { DossierTasks, DossierTasksFold } from "./dossier-tasks.page.tsx";

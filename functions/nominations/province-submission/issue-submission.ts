@@ -11,7 +11,7 @@ import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { getUploadStatus, uploadReturnQuery } from "../documents/files.rules.ts";
-import { currentFiles } from "../file-order.rules.ts";
+import { currentFiles } from "../documents/file-order.rules.ts";
 import { DrawnSubmissionPage } from "./issue-submission.page.tsx";
 import type { ReviewerRequest } from "./prepare-submission.ts";
 import {

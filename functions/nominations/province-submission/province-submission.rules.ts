@@ -10,7 +10,7 @@ import type {
   SubmissionReference,
 } from "../../../schemas/submissions/submission-reference.ts";
 import { digestWithout } from "../../../schemas/values/audit-chain.ts";
-import { currentFiles } from "../file-order.rules.ts";
+import { currentFiles } from "../documents/file-order.rules.ts";
 
 /** The code after a submission's number. */
 export const submissionCode = submissionLetterTemplates["provincial-alliance"].code;

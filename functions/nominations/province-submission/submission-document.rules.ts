@@ -13,7 +13,7 @@ import {
   formatMerits,
 } from "../letter/grant.rules.ts";
 import { letterMessages } from "../letter/letter.messages.ts";
-import { normaliseMerit } from "../merit.rules.ts";
+import { normaliseMerit } from "../describe/merit.rules.ts";
 import { formatSubmissionNumber, submissionCode } from "./province-submission.rules.ts";
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 

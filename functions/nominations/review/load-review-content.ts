@@ -7,7 +7,7 @@ import { loadAwardHistories } from "../past-awards.ts";
 import { findSignedPledge } from "../../campaigns/find-pledge.ts";
 import { extractQuestions } from "../ask/questions.rules.ts";
 import { extractAnsweredObjections } from "../objections/objections.rules.ts";
-import { filesOfVersion } from "../file-order.rules.ts";
+import { filesOfVersion } from "../documents/file-order.rules.ts";
 import type { ReviewContext } from "./load-review.ts";
 import type { ReviewContent } from "./review-content.rules.ts";
 import { extractCitations } from "../describe/citations.rules.ts";

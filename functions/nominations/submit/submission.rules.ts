@@ -6,7 +6,7 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { NominationUpdate } from "../editing.rules.ts";
-import { currentFiles } from "../file-order.rules.ts";
+import { currentFiles } from "../documents/file-order.rules.ts";
 
 /** The data from which a submission is built. */
 type SubmissionInput = {

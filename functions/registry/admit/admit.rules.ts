@@ -1,9 +1,9 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { reasonField } from "../reason-field.rules.ts";
+import { registrationNumberField } from "../registration-number-field.rules.ts";
 import { admitMessages } from "./admit.messages.ts";
 
 /** The form that confirms a join request, with the unit's details as the approver corrects them. */
@@ -13,12 +13,9 @@ export const confirmJoinForm = (language: Language) => {
   return defineForm(language, {
     name: field.line({ label: messages.name, error: errors.name, minChars: 3, maxChars: 200 }),
     registrationNumber: field.optional(
-      field.line({
+      registrationNumberField({
         label: messages.registrationNumber,
         error: errors.registrationNumber,
-        maxChars: 200,
-        width: "medium",
-        schema: { safeParse: (text) => ({ success: isRegistrationNumber(text) }) },
       }),
     ),
     place: field.optional(field.line({ label: messages.place, maxChars: 200 })),

@@ -1,10 +1,10 @@
 import type { JoinRequest } from "../../../schemas/joining.ts";
 import { Line, type Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
+import { registrationNumberField } from "../registration-number-field.rules.ts";
 import { joinMessages } from "./join.messages.ts";
 
 /** Paths of the join request form and of the page for entering its verification code. */
@@ -46,13 +46,10 @@ export const joinForm = (language: Language, provinces: readonly string[]) => {
       maxChars: 200,
     }),
     registrationNumber: field.optional(
-      field.line({
+      registrationNumberField({
         label: messages.registrationNumber,
         hint: messages.registrationNumberHint,
         error: messages.errors.registrationNumber,
-        maxChars: 200,
-        width: "medium",
-        schema: { safeParse: (text) => ({ success: isRegistrationNumber(text) }) },
       }),
     ),
     province: field.choice({

@@ -1,10 +1,10 @@
 import type { Organisation } from "../../../schemas/registry.ts";
-import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { registryMessages } from "../show/registry.messages.ts";
 import { reasonField } from "../reason-field.rules.ts";
+import { registrationNumberField } from "../registration-number-field.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 
 /**
@@ -67,13 +67,10 @@ export const organisationForm = (
         maxChars: 200,
       }),
       registrationNumber: field.optional(
-        field.line({
+        registrationNumberField({
           label: messages.registrationNumber,
           hint: messages.registrationNumberHint,
           error: messages.errors.registrationNumber,
-          maxChars: 200,
-          width: "medium",
-          schema: { safeParse: (text) => ({ success: isRegistrationNumber(text) }) },
         }),
       ),
       province: field.when(

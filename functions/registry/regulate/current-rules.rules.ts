@@ -2,7 +2,7 @@ import { awardCodes, type AwardCode } from "../../../schemas/catalogue/awards.ts
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { resolveVoteRule } from "../../votes/applicable-rule.rules.ts";
-import { describePassingShare } from "../../votes/describe-rule.rules.ts";
+import { describePassingShare } from "../../votes/open/describe-rule.rules.ts";
 import { regulationMessages } from "./regulate.messages.ts";
 import { formatShare, votingBodiesOf } from "./regulation.rules.ts";
 

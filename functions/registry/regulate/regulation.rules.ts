@@ -4,7 +4,7 @@ import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { describePassingShare } from "../../votes/describe-rule.rules.ts";
+import { describePassingShare } from "../../votes/open/describe-rule.rules.ts";
 import { openingMessages } from "../../votes/open/opening.messages.ts";
 import { voteMessages } from "../../votes/votes.messages.ts";
 import { regulationMessages } from "./regulate.messages.ts";

@@ -5,7 +5,7 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { resolveVoteRule } from "../../votes/applicable-rule.rules.ts";
-import { describePassingShare, describeRuleSource } from "../../votes/describe-rule.rules.ts";
+import { describePassingShare, describeRuleSource } from "../../votes/open/describe-rule.rules.ts";
 import { regulationMessages } from "../regulate/regulate.messages.ts";
 import { votingBodiesOf } from "../regulate/regulation.rules.ts";
 

@@ -17,7 +17,7 @@ import {
 import { loadCandidateAwards } from "../../nominations/past-awards.ts";
 import { findSignedPledge } from "../../campaigns/find-pledge.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { filesOfVersion } from "../../nominations/file-order.rules.ts";
+import { filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
 import { CandidatePage } from "./candidate.page.tsx";
 import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
 

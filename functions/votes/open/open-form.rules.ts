@@ -5,7 +5,7 @@ import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { legacyFormReason } from "../../platform/pure/legacy-form-reason.ts";
-import { dayField, timeField } from "../schedule-fields.rules.ts";
+import { dayField, timeField } from "./schedule-fields.rules.ts";
 import {
   changingList,
   describeMeetingErrors,

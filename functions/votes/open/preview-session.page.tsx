@@ -9,7 +9,7 @@ import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/v
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
-import { describeVoteRule } from "../describe-rule.rules.ts";
+import { describeVoteRule } from "./describe-rule.rules.ts";
 import { describeMeeting } from "../meeting.rules.ts";
 import { sessionMessages } from "../follow/sessions.messages.ts";
 import { hasLimitedPlaces, roundVoters } from "../../../schemas/rules/rounds.rules.ts";

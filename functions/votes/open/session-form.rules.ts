@@ -6,7 +6,7 @@ import type { Season } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { nextWorkingTime } from "../../../schemas/values/working-days.ts";
-import { readTime } from "../schedule-fields.rules.ts";
+import { readTime } from "./schedule-fields.rules.ts";
 import type { MeetingError, MeetingFormInput } from "./meeting-form.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
 

@@ -4,7 +4,7 @@ import { addSeconds } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { parseVietnamDateTime } from "../open/session-form.rules.ts";
-import { timeField } from "../schedule-fields.rules.ts";
+import { timeField } from "../open/schedule-fields.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
 /** The form that cancels a session. The minutes of a later session may print the reason. */

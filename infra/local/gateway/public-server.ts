@@ -51,8 +51,11 @@ const createStartingListener = (): RequestListener => {
     buffers.trackUnsent(response, socket);
   };
   return (request, response) => {
-    // Reading fails only if the client has gone.
-    refuse(request, response).catch(() => response.destroy());
+    refuse(request, response).catch((error: unknown) => {
+      const hasClientLeft = !request.complete && request.destroyed;
+      if (!hasClientLeft) console.error("the starting host could not send a response", error);
+      response.destroy();
+    });
   };
 };
 

@@ -15,7 +15,7 @@ export const taskPartitions = {
   appraisals: (allianceId: string) => `APPRAISED#${allianceId}`,
 };
 
-/** Lists a draft with whoever is writing it. */
+/** Returns the index partition of a draft: that of its assisting writer, or else of its own unit. */
 export const draftPartition = ({ writing, ownerId }: Nomination): string =>
   writing ? indexPartitions.holderOfDrafts(writing.personId) : taskPartitions.ownDrafts(ownerId);
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   currentFiles,
   filesOfVersion,
-} from "../../../../functions/nominations/file-order.rules.ts";
+} from "../../../../functions/nominations/documents/file-order.rules.ts";
 import {
   hashDossier,
   buildSubmission,

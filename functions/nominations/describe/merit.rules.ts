@@ -1,6 +1,6 @@
-import { maxMeritChars } from "../../schemas/merit.ts";
-import { Line } from "../../schemas/primitives.ts";
-import { isPrintable } from "../../schemas/values/printable.ts";
+import { maxMeritChars } from "../../../schemas/merit.ts";
+import { Line } from "../../../schemas/primitives.ts";
+import { isPrintable } from "../../../schemas/values/printable.ts";
 
 /**
  * Normalises a merit line for printing: one line with a capital first letter and no closing

@@ -1,6 +1,6 @@
-import type { Language } from "../../schemas/primitives.ts";
-import type { VoteRule } from "../../schemas/vote-rule.ts";
-import { openingMessages } from "./open/opening.messages.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import type { VoteRule } from "../../../schemas/vote-rule.ts";
+import { openingMessages } from "./opening.messages.ts";
 
 /** Describes the share of votes that a nominee needs, as a sentence without a full stop. */
 export const describePassingShare = (passing: VoteRule["passing"], language: Language): string => {
