@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { awards, type AwardCode, type NomineeKind } from "./catalogue/awards.ts";
-import { slots, type Slot } from "./catalogue/slots.ts";
+import { slots, type Slot } from "./catalogue/documents/slots.ts";
 import { stages, type StageName } from "./catalogue/stages.ts";
 
 const keyOfSchema = <Key extends string>(record: Readonly<Record<Key, unknown>>) =>

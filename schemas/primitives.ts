@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { normalizeSeparators, replaceWordSymbols } from "./pasted-text.ts";
+import { normalizeSeparators, replaceWordSymbols } from "./values/pasted-text.ts";
 import { convertLegacyFont } from "./values/legacy-fonts.ts";
 
 // Every zod call builds a schema when a function loads, so common ones are built once, here.

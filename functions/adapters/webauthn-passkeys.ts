@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { reportHandledError } from "../platform/report-failure.ts";
-import { Passkey } from "../../schemas/passkey.ts";
+import { Passkey } from "../../schemas/auth/passkey.ts";
 import { Slug } from "../../schemas/primitives.ts";
 import type { PasskeyStore } from "../ports/auth.ts";
 import type { Clock } from "../ports/system.ts";

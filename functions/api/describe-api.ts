@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { WebhookPayload } from "../../schemas/webhook.ts";
-import { ApiProblem } from "../platform/problem-details.ts";
+import { WebhookPayload } from "../../schemas/messaging/webhook.ts";
+import { ApiProblem } from "../platform/http/problem-details.ts";
 import { type Operation, defineOperation } from "./operation.ts";
 
 type DescribeApiOptions = {

@@ -1,14 +1,14 @@
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import * as providers from "../adapters/providers.ts";
-import { httpHandler } from "../platform/http-handler.ts";
+import { httpHandler } from "../platform/http/http-handler.ts";
 import { once } from "../platform/request-cache.ts";
-import { problemDetails } from "../platform/problem-details.ts";
+import { problemDetails } from "../platform/http/problem-details.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import type { Reply } from "../platform/reply.ts";
 import { parseCookies } from "../platform/request.ts";
 import { cookiePrefix } from "../platform/setting.ts";
-import { loadViewer } from "../platform/authentication.ts";
+import { loadViewer } from "../platform/http/authentication.ts";
 import { describeApi } from "./describe-api.ts";
 import { listAwards } from "./list-awards.ts";
 import { listNominations } from "./list-nominations.ts";

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { awardCodes, getAward } from "../../schemas/catalogue/awards.ts";
-import { slotNames, slots } from "../../schemas/catalogue/slots.ts";
+import { slotNames, slots } from "../../schemas/catalogue/documents/slots.ts";
 import { isStage, getStageRule, stages } from "../../schemas/catalogue/stages.ts";
 import {
   AwardCodeSchema,
@@ -9,8 +9,8 @@ import {
   StageNameSchema,
 } from "../../schemas/catalogue-codes.ts";
 import { Bilingual, LocalDate } from "../../schemas/primitives.ts";
-import { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { VoteRule } from "../../schemas/vote-rule.ts";
+import { VoteRegulation } from "../../schemas/votes/vote-regulation.ts";
+import { VoteRule } from "../../schemas/votes/vote-rule.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { councilRule, resolveVoteRule } from "../votes/session/applicable-rule.rules.ts";
 import type { Deps } from "../ports/deps.ts";

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { isAwardCode } from "../../schemas/catalogue/awards.ts";
 import { AwardCodeSchema } from "../../schemas/catalogue-codes.ts";
-import { Season } from "../../schemas/registry.ts";
+import { Season } from "../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";
 import { defineOperation } from "./operation.ts";

@@ -1,19 +1,19 @@
 import * as z from "zod";
-import { FileType } from "../../schemas/dossier.ts";
+import { FileType } from "../../schemas/files/dossier.ts";
 import {
   NominationEnding,
   type ListedNomination,
   Nomination,
   Nominee,
   ReturnReason,
-} from "../../schemas/nomination.ts";
+} from "../../schemas/nominations/nomination.ts";
 import { SlotSchema, StageNameSchema } from "../../schemas/catalogue-codes.ts";
 import { Id, Instant, Slug } from "../../schemas/primitives.ts";
-import { type Organisation, RoleName, type Season } from "../../schemas/registry.ts";
+import { type Organisation, RoleName, type Season } from "../../schemas/registry/registry.ts";
 import { isOverdue } from "../desk/actions/desk-filter.rules.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { onHoldSince } from "../nominations/eligibility/freeze.rules.ts";
-import { verifyPathForCitation } from "../../schemas/rules/decision-number.rules.ts";
+import { verifyPathForCitation } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { RelatedDecision } from "./show-decision.ts";
 
 type RowContext = {

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import type { AmendmentSummary } from "../../schemas/decision.ts";
-import type { NominationEvent } from "../../schemas/event.ts";
+import type { NominationEvent } from "../../schemas/nominations/event.ts";
 import { Id, Language } from "../../schemas/primitives.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import { findOwnerSeat } from "../platform/pure/permissions.ts";
@@ -11,7 +11,7 @@ import {
   formatDecisionNumber,
   verifyPath,
   yearOf,
-} from "../../schemas/rules/decision-number.rules.ts";
+} from "../../schemas/rules/decisions/decision-number.rules.ts";
 import type { NominationTimelineEntry } from "../nominations/status/timeline.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import { NominationResponse, toNominationListItem } from "./nomination-response.ts";

@@ -1,20 +1,20 @@
 import * as z from "zod";
 import { Id, Instant, Language } from "../../schemas/primitives.ts";
-import { SessionCancellation } from "../../schemas/session-actions.ts";
+import { SessionCancellation } from "../../schemas/votes/session-actions.ts";
 import {
   Candidate,
   CandidateResult,
   type Session,
   SessionSummary,
   SessionResult,
-} from "../../schemas/session.ts";
+} from "../../schemas/votes/session.ts";
 import { loadVisibleSession } from "../votes/session/find-session.ts";
 import { finalResults, describeResult } from "../votes/results/results.rules.ts";
 import {
   withdrawnIds,
   roundCandidates,
   sessionDisplayState,
-} from "../../schemas/rules/rounds.rules.ts";
+} from "../../schemas/rules/votes/rounds.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import { defineOperation } from "./operation.ts";
 

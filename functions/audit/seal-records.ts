@@ -1,4 +1,4 @@
-import type { ChainHead } from "../../schemas/checkpoint.ts";
+import type { ChainHead } from "../../schemas/audit/checkpoint.ts";
 import { SealRecordsInput, SealRecordsOutput } from "../../schemas/runtime/steps.ts";
 import * as providers from "../adapters/providers.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";

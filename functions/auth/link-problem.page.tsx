@@ -1,10 +1,10 @@
 import { routes } from "../../schemas/routes/routes.ts";
-import { ButtonLink } from "../platform/components/button.tsx";
+import { ButtonLink } from "../platform/components/forms/button.tsx";
 import { HelpLine } from "../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
 import type { PageContext } from "../platform/pure/page-context.ts";
 import { linkProblemMessages } from "./link-problem.messages.ts";
-import { TypedTexts } from "../platform/components/kept-input.tsx";
+import { TypedTexts } from "../platform/components/forms/kept-input.tsx";
 
 type Props = {
   readonly pageContext: Pick<PageContext, "language" | "helpLine" | "postedForm">;

@@ -1,6 +1,6 @@
-import type { Link } from "../../schemas/link.ts";
-import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
-import type { Person } from "../../schemas/registry.ts";
+import type { Link } from "../../schemas/auth/link.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/messaging/mail.ts";
+import type { Person } from "../../schemas/registry/registry.ts";
 import { renderMailBody } from "../platform/mails/mail-body.ts";
 import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 

@@ -1,5 +1,5 @@
-import { type Link, copyLink } from "../../schemas/link.ts";
-import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
+import { type Link, copyLink } from "../../schemas/auth/link.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/messaging/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import { formatDateTime } from "../../schemas/values/dates.ts";
 import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";

@@ -1,4 +1,4 @@
-import type { Link, LinkPurpose, LinkVoidReason } from "../../schemas/link.ts";
+import type { Link, LinkPurpose, LinkVoidReason } from "../../schemas/auth/link.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { Deps } from "../ports/deps.ts";

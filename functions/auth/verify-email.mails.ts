@@ -1,4 +1,4 @@
-import { linkTokenPlaceholder, type Mail, type MailKind } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail, type MailKind } from "../../schemas/messaging/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import { renderMailBody } from "../platform/mails/mail-body.ts";
 import { formatDateTime } from "../../schemas/values/dates.ts";

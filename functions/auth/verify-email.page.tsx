@@ -1,4 +1,4 @@
-import { Button } from "../platform/components/button.tsx";
+import { Button } from "../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
 import type { PageContext } from "../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../platform/forms/form.page.tsx";

@@ -1,7 +1,7 @@
-import type { Mail } from "../../schemas/mail.ts";
+import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { OneTimeCredential } from "../../schemas/web-session.ts";
-import { buildBrowserCookie, readBrowserId } from "../platform/browser-cookie.ts";
+import type { OneTimeCredential } from "../../schemas/auth/web-session.ts";
+import { buildBrowserCookie, readBrowserId } from "../platform/http/browser-cookie.ts";
 import type { PageRequest } from "../platform/page.ts";
 import type { SetCookie } from "../platform/reply.ts";
 import type { Deps } from "../ports/deps.ts";

@@ -1,4 +1,4 @@
-import type { Campaign } from "../../schemas/registry.ts";
+import type { Campaign } from "../../schemas/registry/registry.ts";
 import { idForName } from "../../schemas/values/normalise-text.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import type { Values, FieldMessages } from "../platform/forms/form.rules.ts";

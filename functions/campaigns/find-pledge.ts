@@ -1,6 +1,6 @@
 import { getAward, type AwardCode } from "../../schemas/catalogue/awards.ts";
-import type { Pledge, CampaignYearKey } from "../../schemas/pledge.ts";
-import type { Organisation, Season } from "../../schemas/registry.ts";
+import type { Pledge, CampaignYearKey } from "../../schemas/registry/pledge.ts";
+import type { Organisation, Season } from "../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";
 import {

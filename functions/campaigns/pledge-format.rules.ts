@@ -1,6 +1,6 @@
 import { getAward, isAwardCode } from "../../schemas/catalogue/awards.ts";
 import type { Language } from "../../schemas/primitives.ts";
-import type { Pledge, PledgeTarget } from "../../schemas/pledge.ts";
+import type { Pledge, PledgeTarget } from "../../schemas/registry/pledge.ts";
 import { formatFigure } from "../platform/pure/number-input.ts";
 
 /** Returns the display names of the titles that a unit pledged to aim for. */

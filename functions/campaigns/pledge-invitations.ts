@@ -1,10 +1,10 @@
-import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
-import type { CampaignYear } from "../../schemas/pledge.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/messaging/mail.ts";
+import type { CampaignYear } from "../../schemas/registry/pledge.ts";
 import { addSeconds, toLocalDate, endOfDay } from "../../schemas/values/dates.ts";
 import { routes } from "../../schemas/routes/routes.ts";
 import type { Deps } from "../ports/deps.ts";
 import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";
-import type { Organisation } from "../../schemas/registry.ts";
+import type { Organisation } from "../../schemas/registry/registry.ts";
 import type { SeatHolder } from "../ports/registry.ts";
 
 /**

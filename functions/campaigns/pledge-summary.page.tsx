@@ -1,5 +1,5 @@
-import type { Pledge } from "../../schemas/pledge.ts";
-import type { ScoreLine } from "../../schemas/scores.ts";
+import type { Pledge } from "../../schemas/registry/pledge.ts";
+import type { ScoreLine } from "../../schemas/nominations/scores.ts";
 import { DataTable } from "../platform/components/data-table.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
 import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";

@@ -1,6 +1,6 @@
-import type { Mail } from "../../schemas/mail.ts";
-import type { CampaignYear } from "../../schemas/pledge.ts";
-import type { Person } from "../../schemas/registry.ts";
+import type { Mail } from "../../schemas/messaging/mail.ts";
+import type { CampaignYear } from "../../schemas/registry/pledge.ts";
+import type { Person } from "../../schemas/registry/registry.ts";
 import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 import { formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 

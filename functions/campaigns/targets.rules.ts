@@ -1,5 +1,5 @@
-import type { PledgeTarget } from "../../schemas/pledge.ts";
-import type { ScoreLine } from "../../schemas/scores.ts";
+import type { PledgeTarget } from "../../schemas/registry/pledge.ts";
+import type { ScoreLine } from "../../schemas/nominations/scores.ts";
 import { fieldForUnit, parseNumber } from "../platform/pure/number-input.ts";
 
 /** A pledged target with the result that the unit reported, if any. */

@@ -1,4 +1,4 @@
-import type { ChainHead } from "../../schemas/checkpoint.ts";
+import type { ChainHead } from "../../schemas/audit/checkpoint.ts";
 import { canonicalJson, genesisHash } from "../../schemas/values/audit-chain.ts";
 import { reportFailure } from "./report-failure.ts";
 import { StaleWrite } from "./pure/errors.ts";

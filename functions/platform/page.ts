@@ -1,5 +1,5 @@
-import type { PersonRole } from "../../schemas/registry.ts";
-import { httpHandler, type HttpHandler } from "./http-handler.ts";
+import type { PersonRole } from "../../schemas/registry/registry.ts";
+import { httpHandler, type HttpHandler } from "./http/http-handler.ts";
 import { admitViewer, requireAudience } from "./middleware/audience.ts";
 import { rejectCrossSitePost, verifyCsrfToken } from "./middleware/csrf.ts";
 import { linkTokenOf, requireLinkToken } from "./middleware/link-token.ts";
@@ -10,7 +10,7 @@ import type { Audience } from "./pure/audiences.ts";
 import type { PageContext, Viewer } from "./pure/page-context.ts";
 import type { Reply } from "./reply.ts";
 import type { ParsedRequest } from "./request.ts";
-import { buildPageContext } from "./build-page-context.ts";
+import { buildPageContext } from "./http/build-page-context.ts";
 import { confirmDraftSent, withoutDraftId } from "./forms/draft.ts";
 
 export type PageRequest = ParsedRequest & { readonly pageContext: PageContext };

@@ -1,10 +1,10 @@
 import type { Language } from "../../schemas/primitives.ts";
 import { routes } from "../../schemas/routes/routes.ts";
-import { ButtonLink } from "./components/button.tsx";
+import { ButtonLink } from "./components/forms/button.tsx";
 import { HelpLine } from "./components/help-line.tsx";
 import { Layout, PageHead } from "./components/layout.tsx";
 import { problemMessages } from "./messages/problems.messages.ts";
-import { ResendForm, TypedTexts } from "./components/kept-input.tsx";
+import { ResendForm, TypedTexts } from "./components/forms/kept-input.tsx";
 import type { KeptInput } from "./forms/kept-input.rules.ts";
 
 /** The kind of failure that an error page reports. */

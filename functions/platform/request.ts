@@ -3,7 +3,7 @@ import { prefersJson } from "../../schemas/runtime/prefers-json.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import { InvalidInput } from "./pure/errors.ts";
 import { cookiePrefix, readTrustedProxies } from "./setting.ts";
-import { findVisitorAddress } from "./visitor-address.ts";
+import { findVisitorAddress } from "./http/visitor-address.ts";
 
 /** A parsed HTTP request. HEAD is treated as GET. */
 export type ParsedRequest = {

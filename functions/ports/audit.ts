@@ -1,4 +1,4 @@
-import type { Checkpoint, ChainHead, LoadedCheckpoint } from "../../schemas/checkpoint.ts";
+import type { Checkpoint, ChainHead, LoadedCheckpoint } from "../../schemas/audit/checkpoint.ts";
 
 /**
  * Returns the SHA-256 fingerprints of the public keys that an audit relies on: for decisions,

@@ -7,7 +7,7 @@ import type {
   Succession,
   VoterMarker,
 } from "../../schemas/ballots/ballot-box.ts";
-import type { Mail } from "../../schemas/mail.ts";
+import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
 import type { Ballot } from "../../schemas/ballots/ballot.ts";
 import type { RoundKey } from "../../schemas/ballots/round-key.ts";

@@ -5,8 +5,8 @@ import type {
   IssuedDocument,
 } from "../../schemas/decision.ts";
 import type { NumberInYear, ProducedDocument } from "../../schemas/documents/produced-document.ts";
-import type { PastAward } from "../../schemas/registry.ts";
-import type { Mail } from "../../schemas/mail.ts";
+import type { PastAward } from "../../schemas/registry/registry.ts";
+import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { Page } from "./paging.ts";
 

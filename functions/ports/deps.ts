@@ -52,7 +52,7 @@ import type { Clock, Hasher, Random } from "./system.ts";
 import type { ChangeFeed, WebhookSender, WebhookStore } from "./webhooks.ts";
 import type { WorkflowClient } from "./workflows.ts";
 import type { EarlierAwardStore } from "./earlier-awards.ts";
-import type { NewLink } from "../../schemas/link.ts";
+import type { NewLink } from "../../schemas/auth/link.ts";
 
 /**
  * All external dependencies of the application. Each function declares the ones that it uses, such

@@ -1,5 +1,10 @@
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import type { MissedDrafts, Stall, WaitingCount, WaitingTotals } from "../../schemas/stage.ts";
+import type {
+  MissedDrafts,
+  Stall,
+  WaitingCount,
+  WaitingTotals,
+} from "../../schemas/nominations/stage.ts";
 import type { Page } from "./paging.ts";
 import type { Escalation } from "../../schemas/work/escalation.ts";
 

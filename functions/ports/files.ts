@@ -1,7 +1,7 @@
-import type { Slot } from "../../schemas/catalogue/slots.ts";
-import type { UploadTarget } from "../../schemas/upload-key.ts";
-import type { AcceptedFile } from "../../schemas/dossier.ts";
-import type { FileInspection } from "../../schemas/inspection.ts";
+import type { Slot } from "../../schemas/catalogue/documents/slots.ts";
+import type { UploadTarget } from "../../schemas/files/upload-key.ts";
+import type { AcceptedFile } from "../../schemas/files/dossier.ts";
+import type { FileInspection } from "../../schemas/files/inspection.ts";
 import type { OpinionScan } from "../../schemas/ballots/opinion.ts";
 import type { WordText } from "../../schemas/documents/word-text.ts";
 import type { Id } from "../../schemas/primitives.ts";

@@ -1,4 +1,4 @@
-import type { Mail, MailFailure, MailRecord } from "../../schemas/mail.ts";
+import type { Mail, MailFailure, MailRecord } from "../../schemas/messaging/mail.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
 import type { Page } from "./paging.ts";
 

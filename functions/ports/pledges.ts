@@ -1,6 +1,11 @@
-import type { CampaignYear, Pledge, PledgeSum, CampaignYearKey } from "../../schemas/pledge.ts";
-import type { Campaign } from "../../schemas/registry.ts";
-import type { NewSeatEvent } from "../../schemas/seat-change.ts";
+import type {
+  CampaignYear,
+  Pledge,
+  PledgeSum,
+  CampaignYearKey,
+} from "../../schemas/registry/pledge.ts";
+import type { Campaign } from "../../schemas/registry/registry.ts";
+import type { NewSeatEvent } from "../../schemas/registry/seat-change.ts";
 import type { Page } from "./paging.ts";
 
 /** Stores campaign years and the pledges with which units register for them. */

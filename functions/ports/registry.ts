@@ -1,6 +1,6 @@
-import type { Mail } from "../../schemas/mail.ts";
+import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
-import type { RegistryFile } from "../../schemas/registry-file.ts";
+import type { RegistryFile } from "../../schemas/registry/registry-file.ts";
 import type {
   Campaign,
   Cluster,
@@ -12,10 +12,10 @@ import type {
   Season,
   Seat,
   UnitName,
-} from "../../schemas/registry.ts";
-import type { ScoringScale } from "../../schemas/scale.ts";
-import type { NewSeatEvent, SeatProposal } from "../../schemas/seat-change.ts";
-import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
+} from "../../schemas/registry/registry.ts";
+import type { ScoringScale } from "../../schemas/nominations/scale.ts";
+import type { NewSeatEvent, SeatProposal } from "../../schemas/registry/seat-change.ts";
+import type { VoteRegulation } from "../../schemas/votes/vote-regulation.ts";
 import type { Page } from "./paging.ts";
 import type { PledgeStore } from "./pledges.ts";
 import type { Precondition, SeatChangeContext } from "./seat-log.ts";

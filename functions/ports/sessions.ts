@@ -1,6 +1,6 @@
-import type { Nomination } from "../../schemas/nomination.ts";
+import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import type { Session, SessionSummary } from "../../schemas/session.ts";
+import type { Session, SessionSummary } from "../../schemas/votes/session.ts";
 import type { Page } from "./paging.ts";
 
 /**

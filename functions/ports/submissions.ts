@@ -1,4 +1,4 @@
-import type { DossierFile } from "../../schemas/dossier.ts";
+import type { DossierFile } from "../../schemas/files/dossier.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
 import type { ProvinceSubmission } from "../../schemas/submissions/province-submission.ts";
 import type { CertificateClaims } from "../../schemas/submissions/submission-reference.ts";

@@ -1,13 +1,13 @@
-import type { Link } from "../../schemas/link.ts";
-import type { ListedNomination, Nomination } from "../../schemas/nomination.ts";
+import type { Link } from "../../schemas/auth/link.ts";
+import type { ListedNomination, Nomination } from "../../schemas/nominations/nomination.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import type { Seat } from "../../schemas/registry.ts";
+import type { Seat } from "../../schemas/registry/registry.ts";
 import type { StallStore } from "./desk.ts";
 import type { EarlierAwardStore } from "./earlier-awards.ts";
 import type { SeatChangeStore } from "./seat-changes.ts";
 import type { SessionHead } from "../../schemas/work/work-records.ts";
 import type { EarlierAward } from "../../schemas/earlier-awards/earlier-award.ts";
-import type { CampaignYear } from "../../schemas/pledge.ts";
+import type { CampaignYear } from "../../schemas/registry/pledge.ts";
 
 /** The reads, across subjects, from which a person's list of tasks is built. */
 export type TaskSources = {

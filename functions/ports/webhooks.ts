@@ -1,4 +1,4 @@
-import type { Webhook, ChangeFeedEntry } from "../../schemas/webhook.ts";
+import type { Webhook, ChangeFeedEntry } from "../../schemas/messaging/webhook.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 
 /** A chronological feed of the events of all nominations. */

@@ -1,5 +1,5 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
-import type { Seat } from "../../schemas/registry.ts";
+import type { Seat } from "../../schemas/registry/registry.ts";
 import { isInForce } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";
 

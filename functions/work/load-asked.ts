@@ -1,4 +1,4 @@
-import type { Person, PersonRole } from "../../schemas/registry.ts";
+import type { Person, PersonRole } from "../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import type { Party } from "../../schemas/work/obligation.ts";
 import type { Deps } from "../ports/deps.ts";

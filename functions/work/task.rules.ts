@@ -1,5 +1,5 @@
 import type { Instant } from "../../schemas/primitives.ts";
-import type { RoleName, Seat } from "../../schemas/registry.ts";
+import type { RoleName, Seat } from "../../schemas/registry/registry.ts";
 import type { Party } from "../../schemas/work/obligation.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import { findViewerSeat } from "../platform/pure/permissions.ts";

@@ -1,4 +1,4 @@
-import { VerifyRecordOutput } from "../../schemas/verification.ts";
+import { VerifyRecordOutput } from "../../schemas/audit/verification.ts";
 import { commandLine } from "../installation.ts";
 import { exitOnSignal } from "../signals.js";
 import { FolderInUse } from "../local/host/data-folder/data-folder.ts";

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { FileType } from "../dossier.ts";
+import { FileType } from "../files/dossier.ts";
 import { Digest, Id, Instant, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
 
 /** A scanned file of a written opinion, pinned to the S3 object version that was checked. */

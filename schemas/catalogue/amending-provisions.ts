@@ -1,4 +1,4 @@
-import type { AmendingAct } from "../nomination.ts";
+import type { AmendingAct } from "../nominations/nomination.ts";
 
 /** A legal provision for amending or revoking issued decisions, with its period of validity. */
 type AmendingProvision = {

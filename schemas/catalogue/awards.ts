@@ -1,6 +1,6 @@
 import type { Bilingual } from "../primitives.ts";
-import type { SeasonKind } from "../registry.ts";
-import type { Slot } from "./slots.ts";
+import type { SeasonKind } from "../registry/registry.ts";
+import type { Slot } from "./documents/slots.ts";
 import type { StageName } from "./stages.ts";
 
 export type NomineeKind = "collective" | "individual";

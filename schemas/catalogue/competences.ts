@@ -1,5 +1,5 @@
 import type { Bilingual, LocalDate } from "../primitives.ts";
-import type { OrganisationKind } from "../registry.ts";
+import type { OrganisationKind } from "../registry/registry.ts";
 import type { AwardCode } from "./awards.ts";
 
 /** The offices that grant awards. Nominations in this system go only to `alliance`. */

@@ -1,4 +1,4 @@
-import type { OrganisationKind } from "../registry.ts";
+import type { OrganisationKind } from "../registry/registry.ts";
 
 type DefaultTarget = { readonly name: string; readonly unit: string };
 

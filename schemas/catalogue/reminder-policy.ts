@@ -1,4 +1,4 @@
-import type { RoleName } from "../registry.ts";
+import type { RoleName } from "../registry/registry.ts";
 
 /** The most reminders that one person gets about one thing, automatic or sent by hand. */
 export const maxReminders = 3;

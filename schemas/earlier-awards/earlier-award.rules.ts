@@ -1,5 +1,5 @@
-import type { AcceptedFile } from "../dossier.ts";
-import type { PastAward } from "../registry.ts";
+import type { AcceptedFile } from "../files/dossier.ts";
+import type { PastAward } from "../registry/registry.ts";
 import { digestWithout } from "../values/audit-chain.ts";
 import { EarlierAward } from "./earlier-award.ts";
 

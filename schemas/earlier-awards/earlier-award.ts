@@ -1,8 +1,8 @@
 import * as z from "zod";
 import { NomineeKindSchema } from "../catalogue-codes.ts";
-import { DossierFile } from "../dossier.ts";
+import { DossierFile } from "../files/dossier.ts";
 import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
-import { Person } from "../registry.ts";
+import { Person } from "../registry/registry.ts";
 
 const Act = z.object({ by: Person, at: Instant, reason: NonEmptyString.optional() });
 

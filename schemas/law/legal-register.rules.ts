@@ -1,9 +1,9 @@
 import { awardCodes } from "../catalogue/awards.ts";
 import { competences } from "../catalogue/competences.ts";
 import { baseSalaries, prizeMultiples } from "../catalogue/prizes.ts";
-import { regulations } from "../catalogue/regulations.ts";
+import { regulations } from "../catalogue/votes/regulations.ts";
 import type { Instant } from "../primitives.ts";
-import { OrganisationKind } from "../registry.ts";
+import { OrganisationKind } from "../registry/registry.ts";
 import { slugify } from "../values/normalise-text.ts";
 import type {
   LegalChange,

@@ -1,9 +1,9 @@
 import * as z from "zod";
 import { AwardCodeSchema } from "../catalogue-codes.ts";
 import { grantorCodes } from "../catalogue/competences.ts";
-import { citationRoles } from "../catalogue/regulations.ts";
+import { citationRoles } from "../catalogue/votes/regulations.ts";
 import { Bilingual, Instant, LocalDate, NonEmptyString, PositiveInt, Slug } from "../primitives.ts";
-import { OrganisationKind } from "../registry.ts";
+import { OrganisationKind } from "../registry/registry.ts";
 
 const datedFields = {
   id: Slug,

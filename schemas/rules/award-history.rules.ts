@@ -1,10 +1,10 @@
 import { getAward, isAwardCode } from "../catalogue/awards.ts";
-import { fairnessRules } from "../catalogue/fairness-rules.ts";
-import type { Nomination } from "../nomination.ts";
-import type { Organisation, OrganisationKind, PastAward } from "../registry.ts";
-import type { Candidate } from "../session.ts";
+import { fairnessRules } from "../catalogue/reports/fairness-rules.ts";
+import type { Nomination } from "../nominations/nomination.ts";
+import type { Organisation, OrganisationKind, PastAward } from "../registry/registry.ts";
+import type { Candidate } from "../votes/session.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
-import { isSamePosition } from "./namesakes.rules.ts";
+import { isSamePosition } from "./registry/namesakes.rules.ts";
 
 /**
  * Selects a nominee's awards from those of its organisation, newest first: an individual's by name

@@ -8,7 +8,7 @@ import {
 import { consultRules } from "../catalogue/consult-rules.ts";
 import { getStageRule } from "../catalogue/stages.ts";
 import type { Decision } from "../decision.ts";
-import type { Nomination } from "../nomination.ts";
+import type { Nomination } from "../nominations/nomination.ts";
 import type { Instant } from "../primitives.ts";
 import { endOfDay } from "../values/dates.ts";
 import type { DeadlineExtension, WaitHistory } from "../values/wait.ts";

@@ -1,5 +1,5 @@
-import type { ReportedNomination } from "../nomination.ts";
-import type { Organisation, PastAward } from "../registry.ts";
+import type { ReportedNomination } from "../nominations/nomination.ts";
+import type { Organisation, PastAward } from "../registry/registry.ts";
 import type { AwardSum, NominationSum } from "../report-sums.ts";
 
 const countFields = [

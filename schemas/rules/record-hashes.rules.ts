@@ -1,7 +1,7 @@
-import { DossierFile, DossierVersion } from "../dossier.ts";
-import { Nomination } from "../nomination.ts";
+import { DossierFile, DossierVersion } from "../files/dossier.ts";
+import { Nomination } from "../nominations/nomination.ts";
 import type { Digest } from "../primitives.ts";
-import { StageRecord } from "../stage.ts";
+import { StageRecord } from "../nominations/stage.ts";
 import { digestWithout } from "../values/audit-chain.ts";
 
 type Records = {

@@ -1,9 +1,9 @@
 import type { Decision } from "../decision.ts";
-import type { Nomination } from "../nomination.ts";
+import type { Nomination } from "../nominations/nomination.ts";
 import type { LocalDate } from "../primitives.ts";
-import type { Organisation } from "../registry.ts";
+import type { Organisation } from "../registry/registry.ts";
 import { GrantSum, StageSum } from "../report-sums.ts";
-import type { StageRecord } from "../stage.ts";
+import type { StageRecord } from "../nominations/stage.ts";
 import { toLocalDate } from "../values/dates.ts";
 import { workingDaysBetween } from "../values/working-days.ts";
 

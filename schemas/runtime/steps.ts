@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { StageOutcome, NominationEnding } from "../nomination.ts";
+import { StageOutcome, NominationEnding } from "../nominations/nomination.ts";
 import { Id, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 
 const nominationId = Id;

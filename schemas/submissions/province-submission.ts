@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { FileType } from "../dossier.ts";
-import { Actor } from "../event.ts";
+import { FileType } from "../files/dossier.ts";
+import { Actor } from "../nominations/event.ts";
 import {
   Digest,
   Id,

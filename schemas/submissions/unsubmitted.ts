@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { Nomination } from "../nomination.ts";
+import { Nomination } from "../nominations/nomination.ts";
 
 type Progress = Pick<Nomination, "current" | "provinceSubmission" | "route" | "state">;
 

@@ -1,5 +1,5 @@
-import type { NewEvent, NominationEvent } from "../event.ts";
-import type { Nomination } from "../nomination.ts";
+import type { NewEvent, NominationEvent } from "../nominations/event.ts";
+import type { Nomination } from "../nominations/nomination.ts";
 
 /** The `previous` hash of the first entry of every audit chain. */
 export const genesisHash = "0".repeat(64);

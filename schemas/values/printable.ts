@@ -1,4 +1,4 @@
-import { replaceWordSymbols } from "../pasted-text.ts";
+import { replaceWordSymbols } from "./pasted-text.ts";
 import { fontCoverage } from "./font-coverage.ts";
 
 /** Spaces, control and invisible characters need no glyph: the typesetter replaces or drops them. */

@@ -1,7 +1,7 @@
 import { holidays } from "../catalogue/holidays.ts";
 import { getStageRule } from "../catalogue/stages.ts";
 import type { Instant, LocalDate } from "../primitives.ts";
-import type { StageRecord } from "../stage.ts";
+import type { StageRecord } from "../nominations/stage.ts";
 import { toLocalDate, endOfDay } from "./dates.ts";
 
 const msPerDay = 86_400_000;

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { Instant, Slug } from "../primitives.ts";
-import { RoleName } from "../registry.ts";
+import { RoleName } from "../registry/registry.ts";
 
 /**
  * The sweep's pointer to a record whose work is late, or is the desk's or the administrators'. It lets a page find that work

@@ -1,8 +1,8 @@
 import type { AwardCode } from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
-import type { ListedNomination } from "../nomination.ts";
+import type { ListedNomination } from "../nominations/nomination.ts";
 import type { Instant } from "../primitives.ts";
-import type { Seat, Person, PersonRole } from "../registry.ts";
+import type { Seat, Person, PersonRole } from "../registry/registry.ts";
 import { routes } from "../routes/routes.ts";
 import type { DeadlineFacts } from "../rules/deadline.rules.ts";
 

@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { Nomination } from "../nomination.ts";
+import { Nomination } from "../nominations/nomination.ts";
 
 /** The fields that order a seat's reviews and build their paths. */
 export const QueuedReview = Nomination.pick({

@@ -1,10 +1,10 @@
 import type { Decision } from "../decision.ts";
 import type { EarlierAward } from "../earlier-awards/earlier-award.ts";
-import type { NominationEvent } from "../event.ts";
-import type { NewLink } from "../link.ts";
-import type { ListedNomination, Nomination } from "../nomination.ts";
-import type { Objection } from "../objection.ts";
-import type { CampaignYear, Pledge } from "../pledge.ts";
+import type { NominationEvent } from "../nominations/event.ts";
+import type { NewLink } from "../auth/link.ts";
+import type { ListedNomination, Nomination } from "../nominations/nomination.ts";
+import type { Objection } from "../nominations/objection.ts";
+import type { CampaignYear, Pledge } from "../registry/pledge.ts";
 import type { Instant } from "../primitives.ts";
 import type {
   Campaign,
@@ -14,10 +14,10 @@ import type {
   PersonRole,
   Season,
   Seat,
-} from "../registry.ts";
-import type { SeatProposal } from "../seat-change.ts";
-import type { Session, SessionSummary } from "../session.ts";
-import type { StageRecord, Stall } from "../stage.ts";
+} from "../registry/registry.ts";
+import type { SeatProposal } from "../registry/seat-change.ts";
+import type { Session, SessionSummary } from "../votes/session.ts";
+import type { StageRecord, Stall } from "../nominations/stage.ts";
 import type { Party } from "./obligation.ts";
 
 /** What decides whether a nomination's vote can be opened. */

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { readSpreadsheet } from "../../functions/adapters/spreadsheets/read-table.ts";
-import { readUploadedTable } from "../../functions/platform/uploaded-table.ts";
+import { readUploadedTable } from "../../functions/platform/http/uploaded-table.ts";
 import { cooperativesTable } from "../../functions/registry/sheet/cooperatives-table.rules.ts";
 import { readSheetRows } from "../../functions/registry/sheet/read-sheet.rules.ts";
 

@@ -1,6 +1,6 @@
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { waitForReviewPath } from "../../infra/scenarios/demo/reviews.ts";
+import { waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { createCookieJar, type CookieJar } from "../../infra/local/host/gateway/cookie-jar.ts";
 import type { Figure } from "./figure.ts";

@@ -5,19 +5,19 @@ import {
   completeDossier,
   draftNomination,
   submitNomination,
-} from "../../infra/scenarios/demo/nominate.ts";
+} from "../../infra/scenarios/demo/steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
 import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
 import { seedSeasonInProgress } from "../../infra/scenarios/demo/seed.ts";
-import { reviewByMail, waitForReviewPath } from "../../infra/scenarios/demo/reviews.ts";
+import { reviewByMail, waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
 import {
   signedInBrowser,
   stableId,
   pollUntil,
   createBrowser,
 } from "../../infra/scenarios/demo/browser.ts";
-import { castByMail, openSession } from "../../infra/scenarios/demo/vote.ts";
+import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { getAward } from "../../schemas/catalogue/awards.ts";
 import type { SeasonHost } from "../journeys/season-host.ts";
 import { createSubmittedNomination } from "../journeys/create-nomination.ts";

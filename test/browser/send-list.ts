@@ -1,6 +1,6 @@
-import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/nominate.ts";
+import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import type { DossierFile } from "../../infra/scenarios/demo/sample-documents.ts";
-import { waitForReviewPath } from "../../infra/scenarios/demo/reviews.ts";
+import { waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 
 const people = `Họ và tên;Chức vụ, đơn vị công tác;Tóm tắt thành tích

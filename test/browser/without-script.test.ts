@@ -2,7 +2,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { waitForReviewPath } from "../../infra/scenarios/demo/reviews.ts";
+import { waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
 import {
   type DossierFile,
   readSampleDossier,

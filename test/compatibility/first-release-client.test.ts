@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import * as z from "zod";
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/nominate.ts";
+import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
 import { stableId, pollUntil } from "../../infra/scenarios/demo/browser.ts";

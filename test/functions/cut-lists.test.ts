@@ -1,8 +1,11 @@
 // @module-tag full
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "../../functions/adapters/dynamodb/keys.ts";
-import { buildMailItem, buildOutboxWrites } from "../../functions/adapters/dynamodb/mail-outbox.ts";
-import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail-records.ts";
+import {
+  buildMailItem,
+  buildOutboxWrites,
+} from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
+import { dynamoMailRecords } from "../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { buildObjectionWrite } from "../../functions/adapters/dynamodb/publications.ts";
 import type { TableWrite } from "../../functions/adapters/dynamodb/table-writes.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";

@@ -6,7 +6,7 @@ import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts
 import { NotFound } from "../../functions/platform/pure/errors.ts";
 import { resolveLink } from "../../functions/auth/resolve-link.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
-import type { Link, NewLink } from "../../schemas/link.ts";
+import type { Link, NewLink } from "../../schemas/auth/link.ts";
 import { anId } from "../support/a-session.ts";
 import { anAuthenticator } from "../support/an-authenticator.ts";
 import { sampleRegistry } from "../support/sample-registry.ts";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, it } from "vitest";
 import { inspectFile } from "../../functions/adapters/inspection/inspect-file.ts";
-import { buildMailItem } from "../../functions/adapters/dynamodb/mail-outbox.ts";
+import { buildMailItem } from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
 import { writeDocument } from "../../functions/adapters/office/write-document.ts";
 import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
@@ -28,7 +28,7 @@ import { showSession } from "../../functions/votes/status/show-session.ts";
 import { openSessionRoute } from "../../functions/votes/open/open-session.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import type { StageName } from "../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../schemas/nomination.ts";
+import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import { aDraft } from "../support/a-nomination.ts";
 import { filesInMemory } from "../support/officer-fixture.ts";
 import { aPageRequest, aBallotRequest, aSignedInRequest } from "../support/a-request.ts";

@@ -3,8 +3,8 @@ import * as mupdf from "mupdf";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
-import { reviewByMail } from "../../infra/scenarios/demo/reviews.ts";
-import { draftDecision, signByMail } from "../../infra/scenarios/demo/sign.ts";
+import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
+import { draftDecision, signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import {
   signedInBrowser,
   type BrowserPage,

@@ -17,8 +17,8 @@ import {
   reviewByLink,
   reviewByMail,
   waitForReviewPath,
-} from "../../infra/scenarios/demo/reviews.ts";
-import { draftDecision, signByMail } from "../../infra/scenarios/demo/sign.ts";
+} from "../../infra/scenarios/demo/steps/reviews.ts";
+import { draftDecision, signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import {
   demoStartMs,
   loadBaseRegistry,
@@ -29,7 +29,7 @@ import { restoreBackup } from "../../infra/local/host/backup/restore-backup.ts";
 import { startHost } from "../../infra/local/host/host.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 import { createSubmittedNomination } from "./create-nomination.ts";
-import { issueSubmissionByMail } from "../../infra/scenarios/demo/submission.ts";
+import { issueSubmissionByMail } from "../../infra/scenarios/demo/steps/submission.ts";
 
 const root = join(import.meta.dirname, "../../");
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
-import { openSession } from "../../infra/scenarios/demo/vote.ts";
+import { openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import {
   findEmailedLinks,

@@ -2,7 +2,7 @@ import {
   completeDossier,
   draftNomination,
   submitNomination,
-} from "../../infra/scenarios/demo/nominate.ts";
+} from "../../infra/scenarios/demo/steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
 import type { AwardCode } from "../../schemas/catalogue/awards.ts";

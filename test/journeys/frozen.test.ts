@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
-import { signByMail } from "../../infra/scenarios/demo/sign.ts";
+import { signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import { signedInBrowser, createBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
-import { castByMail, openSession } from "../../infra/scenarios/demo/vote.ts";
+import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import { findEmailedLinks, postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";

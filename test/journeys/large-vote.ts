@@ -1,10 +1,10 @@
 import { SFNClient, StartExecutionCommand } from "@aws-sdk/client-sfn";
-import { dynamoNominations } from "../../functions/adapters/dynamodb/dynamo-nominations.ts";
+import { dynamoNominations } from "../../functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
-import { createCsrfToken } from "../../functions/platform/authentication.ts";
+import { createCsrfToken } from "../../functions/platform/http/authentication.ts";
 import { machineArn, localConfig } from "../../infra/local/host/local-config.ts";
-import type { Session } from "../../schemas/session.ts";
+import type { Session } from "../../schemas/votes/session.ts";
 import { seedNominationAtCouncil } from "../functions/audit/new-nomination.ts";
 import { operatorClientConfig, type SeasonHost } from "./season-host.ts";
 import { aCandidate, anId, aSession, aVoter } from "../support/a-session.ts";

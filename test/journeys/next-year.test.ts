@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
-import { reviewByMail } from "../../infra/scenarios/demo/reviews.ts";
-import { signByMail } from "../../infra/scenarios/demo/sign.ts";
+import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
+import { signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import { type Form, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
-import { castByMail, openSession } from "../../infra/scenarios/demo/vote.ts";
+import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { startSeasonHost } from "./season-host.ts";
 import { createSubmittedNomination } from "./create-nomination.ts";
 

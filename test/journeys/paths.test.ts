@@ -2,10 +2,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
-import { submitNomination } from "../../infra/scenarios/demo/nominate.ts";
-import { draftDecision, signByMail } from "../../infra/scenarios/demo/sign.ts";
+import { submitNomination } from "../../infra/scenarios/demo/steps/nominate.ts";
+import { draftDecision, signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import { signedInBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
-import { castByMail, openSession } from "../../infra/scenarios/demo/vote.ts";
+import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import { postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";

@@ -10,21 +10,21 @@ import {
 } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { reviewByMail, waitForReviewPath } from "../../infra/scenarios/demo/reviews.ts";
-import { draftDecision, signByMail } from "../../infra/scenarios/demo/sign.ts";
+import { reviewByMail, waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
+import { draftDecision, signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import {
   drawSubmission,
   issueSubmissionByMail,
   sendSubmission,
   uploadForSubmission,
-} from "../../infra/scenarios/demo/submission.ts";
+} from "../../infra/scenarios/demo/steps/submission.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import { renderPages } from "../functions/adapters/pdf/render-pages.ts";
 import { aSealPicture, aSignaturePicture } from "../support/a-picture.ts";
 import { signAsProvince } from "../support/a-submission.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 import { operatorClientConfig, type SeasonHost, startSeasonHost } from "./season-host.ts";
-import { openSession } from "../../infra/scenarios/demo/vote.ts";
+import { openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 
 const address = demoUsers.reviewerIn["Gia Lai"];
 const missing = "Chưa có tờ trình của Liên minh HTX tỉnh";

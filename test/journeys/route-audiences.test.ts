@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type FunctionSpec, manifest } from "../../functions/manifest.ts";
-import { RoleName } from "../../schemas/registry.ts";
+import { RoleName } from "../../schemas/registry/registry.ts";
 import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 
 /** Each of these people of the demonstration holds only that role. */

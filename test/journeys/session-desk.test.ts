@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { signedInBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
-import { openSession } from "../../infra/scenarios/demo/vote.ts";
+import { openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import { findEmailedLinks, postForm, rawRequest, waitForReviewUrl } from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";

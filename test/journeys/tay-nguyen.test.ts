@@ -19,8 +19,8 @@ import { playDemoYear, demoYearStartMs } from "../../infra/scenarios/demo/play-y
 import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { machineArn, localConfig } from "../../infra/local/host/local-config.ts";
-import { MailRecord } from "../../schemas/mail.ts";
-import { NominationEvent } from "../../schemas/event.ts";
+import { MailRecord } from "../../schemas/messaging/mail.ts";
+import { NominationEvent } from "../../schemas/nominations/event.ts";
 import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./season-host.ts";
 
 const run = promisify(execFile);

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { deskMessages } from "../../functions/desk/board/desk.messages.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
-import { submitNomination } from "../../infra/scenarios/demo/nominate.ts";
+import { submitNomination } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { type Form, signedInBrowser, pollUntil } from "../../infra/scenarios/demo/browser.ts";
 import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import { linkPattern, waitForReviewUrl, postForm, rawRequest } from "./http-helpers.ts";

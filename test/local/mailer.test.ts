@@ -7,13 +7,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { dynamoLinks } from "../../functions/adapters/dynamodb/dynamo-links.ts";
-import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail-records.ts";
+import { dynamoLinks } from "../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
+import { dynamoMailRecords } from "../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import {
   kmsRecordVerifierLoader,
   kmsRecordSigner,
 } from "../../functions/adapters/kms/kms-record-signing.ts";
-import { buildOutboxWrites } from "../../functions/adapters/dynamodb/mail-outbox.ts";
+import { buildOutboxWrites } from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { sesMailer } from "../../functions/adapters/ses/ses-mailer.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
 import type { TableWrite } from "../../functions/adapters/dynamodb/table-writes.ts";
@@ -25,7 +25,7 @@ import { createAccess } from "../../infra/local/access.ts";
 import { createVirtualClock } from "../../infra/local/host/clock.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
-import { linkTokenPlaceholder, MailRecord, type Mail } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, MailRecord, type Mail } from "../../schemas/messaging/mail.ts";
 import { captureLog } from "../support/captured-log.ts";
 import { startEmbeddedStores } from "../support/embedded-stores.ts";
 import { dynamoOperation } from "../../functions/adapters/dynamodb/dynamo-operation.ts";

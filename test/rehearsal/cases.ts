@@ -11,7 +11,7 @@ import {
 } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/nominate.ts";
+import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
 import { officerOf } from "../browser/cooperatives.ts";
 import type { BrowserSeason } from "../browser/seed-browser-season.ts";

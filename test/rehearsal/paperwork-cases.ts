@@ -1,12 +1,12 @@
 import { signedInBrowser, type BrowserPage } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import { reviewByMail } from "../../infra/scenarios/demo/reviews.ts";
+import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
 import {
   drawSubmission,
   issueSubmissionByMail,
   sendSubmission,
   uploadForSubmission,
-} from "../../infra/scenarios/demo/submission.ts";
+} from "../../infra/scenarios/demo/steps/submission.ts";
 import { officerOf } from "../browser/cooperatives.ts";
 import { createSubmittedNomination } from "../journeys/create-nomination.ts";
 import type { SeasonHost } from "../journeys/season-host.ts";

@@ -11,7 +11,7 @@ import type { ExternalCode } from "../../infra/local/host/functions/function-run
 import { startHost, type Host } from "../../infra/local/host/host.ts";
 import { getStageRule } from "../../schemas/catalogue/stages.ts";
 import { workingDaysToTimeoutSeconds } from "../../schemas/values/working-days.ts";
-import { VerifyRecordOutput } from "../../schemas/verification.ts";
+import { VerifyRecordOutput } from "../../schemas/audit/verification.ts";
 import { productPages } from "../browser/product-pages.ts";
 import { seedBrowserSeason } from "../browser/seed-browser-season.ts";
 import { startSeasonHost } from "../journeys/season-host.ts";

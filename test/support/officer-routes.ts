@@ -7,7 +7,7 @@ import { collectFiles } from "../../functions/nominations/documents/collect-file
 import { openFile } from "../../functions/nominations/documents/open-file.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "../../functions/nominations/submit/submit-nomination.ts";
-import type { Nomination } from "../../schemas/nomination.ts";
+import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import { aDraft } from "./a-nomination.ts";
 import { aSignedInRequest } from "./a-request.ts";
 import { anId } from "./a-session.ts";

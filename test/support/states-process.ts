@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { sfnClient } from "./embedded-states.ts";
 
-const entry = join(import.meta.dirname, "../../infra/local/emulators/states/serve.ts");
+const entry = join(import.meta.dirname, "../../infra/local/emulators/states/api/serve.ts");
 const credentials = { accessKeyId: "any", secretAccessKey: "any" };
 
 /**

@@ -3,25 +3,25 @@ import { dynamoBallotBoxes } from "../../functions/adapters/dynamodb/ballots/dyn
 import { sendWebhook } from "../../functions/adapters/send-webhook.ts";
 import { dynamoChangeFeed } from "../../functions/adapters/dynamodb/dynamo-changes.ts";
 import { dynamoDecisions } from "../../functions/adapters/dynamodb/dynamo-decisions.ts";
-import { dynamoWebhooks } from "../../functions/adapters/dynamodb/dynamo-hooks.ts";
+import { dynamoWebhooks } from "../../functions/adapters/dynamodb/messaging/dynamo-hooks.ts";
 import {
   dynamoLinks,
   issueMailLink,
   storeLink,
-} from "../../functions/adapters/dynamodb/dynamo-links.ts";
-import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail-records.ts";
-import { dynamoPendingHeads } from "../../functions/adapters/dynamodb/dynamo-pending-heads.ts";
-import { dynamoNominations } from "../../functions/adapters/dynamodb/dynamo-nominations.ts";
+} from "../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
+import { dynamoMailRecords } from "../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
+import { dynamoPendingHeads } from "../../functions/adapters/dynamodb/nominations/dynamo-pending-heads.ts";
+import { dynamoNominations } from "../../functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
 import { dynamoLastCheck } from "../../functions/adapters/dynamodb/ballots/dynamo-last-check.ts";
 import { dynamoOperation } from "../../functions/adapters/dynamodb/dynamo-operation.ts";
 import { kmsKeyProbe } from "../../functions/adapters/kms/probe-keys.ts";
 import { dynamoOpinionScans } from "../../functions/adapters/dynamodb/ballots/dynamo-opinion-scans.ts";
-import { dynamoPeopleLists } from "../../functions/adapters/dynamodb/dynamo-people-lists.ts";
-import { dynamoEarlierAwards } from "../../functions/adapters/dynamodb/registry/dynamo-earlier-awards.ts";
-import { dynamoImportedAwards } from "../../functions/adapters/dynamodb/registry/dynamo-imported-awards.ts";
+import { dynamoPeopleLists } from "../../functions/adapters/dynamodb/nominations/dynamo-people-lists.ts";
+import { dynamoEarlierAwards } from "../../functions/adapters/dynamodb/awards/dynamo-earlier-awards.ts";
+import { dynamoImportedAwards } from "../../functions/adapters/dynamodb/awards/dynamo-imported-awards.ts";
 import { dynamoRegistry } from "../../functions/adapters/dynamodb/registry/dynamo-registry.ts";
 import { dynamoRegistrySheets } from "../../functions/adapters/dynamodb/registry/dynamo-registry-sheets.ts";
-import { dynamoSeatChanges } from "../../functions/adapters/dynamodb/registry/dynamo-seat-changes.ts";
+import { dynamoSeatChanges } from "../../functions/adapters/dynamodb/seats/dynamo-seat-changes.ts";
 import { createRegistryImporter } from "../../functions/adapters/dynamodb/registry/load-registry-file.ts";
 import { dynamoSeating } from "../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
@@ -62,9 +62,9 @@ import { once } from "../../functions/platform/request-cache.ts";
 import type { Deps } from "../../functions/ports/deps.ts";
 import type { Clock } from "../../functions/ports/system.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
-import type { LinkPurpose, NewLink } from "../../schemas/link.ts";
-import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
-import type { RegistryFile } from "../../schemas/registry-file.ts";
+import type { LinkPurpose, NewLink } from "../../schemas/auth/link.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/messaging/mail.ts";
+import type { RegistryFile } from "../../schemas/registry/registry-file.ts";
 import { stubDeps } from "./stub-deps.ts";
 import { startEmbeddedStores, type DatabaseInterceptor } from "./embedded-stores.ts";
 import { sampleRegistry } from "./sample-registry.ts";

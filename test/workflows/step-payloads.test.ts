@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type * as z from "zod";
-import { StageOutcome } from "../../schemas/nomination.ts";
+import { StageOutcome } from "../../schemas/nominations/nomination.ts";
 import * as schemas from "../../schemas/runtime/steps.ts";
 import { stateMachines, type MachineName, type TaskName } from "../../workflows/definitions.ts";
 import { returnsInOrder } from "../support/scripted-tasks.ts";

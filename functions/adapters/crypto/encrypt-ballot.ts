@@ -7,7 +7,7 @@ import {
   generateKeyPairSync,
   hkdfSync,
 } from "node:crypto";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
 import type { AgreedBallot } from "../../../schemas/ballots/written-opinion.ts";

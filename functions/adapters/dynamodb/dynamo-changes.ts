@@ -1,5 +1,5 @@
-import type { NominationEvent } from "../../../schemas/event.ts";
-import { ChangeFeedEntry, WebhookEventKind } from "../../../schemas/webhook.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import { ChangeFeedEntry, WebhookEventKind } from "../../../schemas/messaging/webhook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { ChangeFeed } from "../../ports/webhooks.ts";
 import { keys, indexPartitions } from "./keys.ts";

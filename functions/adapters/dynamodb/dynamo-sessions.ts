@@ -1,9 +1,9 @@
 import * as z from "zod";
 import { Id } from "../../../schemas/primitives.ts";
-import { SessionSummary } from "../../../schemas/session.ts";
+import { SessionSummary } from "../../../schemas/votes/session.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { isSessionUnfinished } from "../../../schemas/rules/rounds.rules.ts";
+import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { SessionStore } from "../../ports/sessions.ts";
 import { keys, indexPartitions } from "./keys.ts";
 import type { TableWrite } from "./table-writes.ts";

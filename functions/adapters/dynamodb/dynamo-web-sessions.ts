@@ -1,6 +1,10 @@
 import * as z from "zod";
 import { Digest, Instant } from "../../../schemas/primitives.ts";
-import { AttemptCounter, OneTimeCredential, WebSession } from "../../../schemas/web-session.ts";
+import {
+  AttemptCounter,
+  OneTimeCredential,
+  WebSession,
+} from "../../../schemas/auth/web-session.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { WebSessionStore } from "../../ports/auth.ts";

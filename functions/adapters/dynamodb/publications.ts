@@ -1,5 +1,5 @@
-import { type Nomination, PublishedNomination } from "../../../schemas/nomination.ts";
-import { Objection } from "../../../schemas/objection.ts";
+import { type Nomination, PublishedNomination } from "../../../schemas/nominations/nomination.ts";
+import { Objection } from "../../../schemas/nominations/objection.ts";
 import type { NominationStore } from "../../ports/nominations.ts";
 import { listDeskAlerts } from "./desk/desk-alerts.ts";
 import { keys, indexPartitions } from "./keys.ts";

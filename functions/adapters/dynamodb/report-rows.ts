@@ -1,10 +1,10 @@
-import { type Nomination, ReportedNomination } from "../../../schemas/nomination.ts";
+import { type Nomination, ReportedNomination } from "../../../schemas/nominations/nomination.ts";
 import {
   lacksSubmission,
   UnsubmittedNomination,
 } from "../../../schemas/submissions/unsubmitted.ts";
 import { indexPartitions, keys } from "./keys.ts";
-import { buildNameIndexKeys } from "./name-index.ts";
+import { buildNameIndexKeys } from "./nominations/name-index.ts";
 import { buildNominationSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
 

@@ -1,6 +1,6 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { ReportedNomination, Nomination } from "../../../schemas/nomination.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { ReportedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import {
   AwardSum,
   SessionRankComparisons,
@@ -8,10 +8,10 @@ import {
   NominationSum,
   StageSum,
 } from "../../../schemas/report-sums.ts";
-import type { Session } from "../../../schemas/session.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { awardSumKey, nominationSumDeltas } from "../../../schemas/rules/fairness-sums.rules.ts";
-import { compareVotesWithScores } from "../../../schemas/rules/votes-and-scores.rules.ts";
+import { compareVotesWithScores } from "../../../schemas/rules/votes/votes-and-scores.rules.ts";
 import {
   grantSumDeltas,
   grantSumKey,

@@ -5,12 +5,12 @@ import {
   Session,
   SessionResult,
   Voter,
-} from "../../../schemas/session.ts";
+} from "../../../schemas/votes/session.ts";
 import {
   endedSessionDigest,
   sessionOpeningDigest,
-} from "../../../schemas/rules/session-digests.rules.ts";
-import { buildChainHeadWrite, buildFinalHashWrites } from "./dynamo-pending-heads.ts";
+} from "../../../schemas/rules/votes/session-digests.rules.ts";
+import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
 import { sha256Hex, keys, indexPartitions } from "./keys.ts";
 import { buildComparisonWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";

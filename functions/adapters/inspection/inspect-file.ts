@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { reportHandledError } from "../../platform/report-failure.ts";
-import type { FileType } from "../../../schemas/dossier.ts";
-import { type FileInspection, mediaTypes } from "../../../schemas/inspection.ts";
+import type { FileType } from "../../../schemas/files/dossier.ts";
+import { type FileInspection, mediaTypes } from "../../../schemas/files/inspection.ts";
 import {
   type InspectionBudget,
   type InspectionLimits,
@@ -9,7 +9,7 @@ import {
   defaultInspectionLimits,
 } from "./inspection-budget.ts";
 import { inspectHeic } from "./inspect-heic.ts";
-import { inspectPdf } from "./inspect-pdf.ts";
+import { inspectPdf } from "./pdf/inspect-pdf.ts";
 import { inspectJpeg, inspectPng } from "./inspect-picture.ts";
 import { inspectWord } from "./inspect-word.ts";
 import { Refusal } from "./refusal.ts";

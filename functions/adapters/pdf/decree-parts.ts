@@ -1,9 +1,9 @@
 import type { DecisionDocument, SignatureBlock } from "../../../schemas/documents/document.ts";
-import { type HorizontalSpan, fullWidth, fontSizes } from "./measures.ts";
-import { sideBySide, keepWithNext, type LayoutBlock } from "./layout-block.ts";
-import type { StructureTag } from "./tag.ts";
-import { layoutUnderline, layoutText } from "./text-block.ts";
-import type { TextRun } from "./typeset.ts";
+import { type HorizontalSpan, fullWidth, fontSizes } from "./drawing/measures.ts";
+import { sideBySide, keepWithNext, type LayoutBlock } from "./layout/layout-block.ts";
+import type { StructureTag } from "./file/tag.ts";
+import { layoutUnderline, layoutText } from "./layout/text-block.ts";
+import type { TextRun } from "./layout/typeset.ts";
 import { nationalHeading } from "../../../schemas/documents/national-heading.ts";
 
 const left: HorizontalSpan = { x: fullWidth.x, width: 182 };

@@ -6,16 +6,16 @@ import {
   certificateColours,
   drawCertificateBorder,
   certificateTextInset,
-} from "./certificate-border.ts";
+} from "./drawing/certificate-border.ts";
 import { layoutVerificationBlock } from "./verification-block.ts";
 import { formatOfficialDate, formatDocumentNumber, layoutSignatureColumn } from "./decree-parts.ts";
-import { type HorizontalSpan, mm, a4Portrait, type PageSize } from "./measures.ts";
-import { type PdfBuilder, createPdfBuilder } from "./pdf-builder.ts";
-import type { Pen } from "./pen.ts";
-import { type LayoutBlock, stackBlocks } from "./layout-block.ts";
+import { type HorizontalSpan, mm, a4Portrait, type PageSize } from "./drawing/measures.ts";
+import { type PdfBuilder, createPdfBuilder } from "./file/pdf-builder.ts";
+import type { Pen } from "./drawing/pen.ts";
+import { type LayoutBlock, stackBlocks } from "./layout/layout-block.ts";
 import { layoutSealArea } from "./seal-area.ts";
-import { layoutUnderline, layoutText } from "./text-block.ts";
-import type { TextRun } from "./typeset.ts";
+import { layoutUnderline, layoutText } from "./layout/text-block.ts";
+import type { TextRun } from "./layout/typeset.ts";
 import { nationalHeading } from "../../../schemas/documents/national-heading.ts";
 
 /** A4 landscape. */

@@ -15,20 +15,20 @@ import {
   layoutRecipients,
   layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, paginate } from "./draw-pages.ts";
-import { fullWidth, mm } from "./measures.ts";
-import { type PdfBuilder, createPdfBuilder, type SealImages } from "./pdf-builder.ts";
-import { sideBySide, keepWithNext, type LayoutBlock, spacer } from "./layout-block.ts";
+import { drawPages, paginate } from "./layout/draw-pages.ts";
+import { fullWidth, mm } from "./drawing/measures.ts";
+import { type PdfBuilder, createPdfBuilder, type SealImages } from "./file/pdf-builder.ts";
+import { sideBySide, keepWithNext, type LayoutBlock, spacer } from "./layout/layout-block.ts";
 import { layoutSealArea } from "./seal-area.ts";
-import { layoutTable } from "./table.ts";
-import type { StructureTag } from "./tag.ts";
+import { layoutTable } from "./layout/table.ts";
+import type { StructureTag } from "./file/tag.ts";
 import {
   layoutParagraph,
   layoutUnderline,
   type TextBlockOptions,
   layoutText,
-} from "./text-block.ts";
-import type { TextRun } from "./typeset.ts";
+} from "./layout/text-block.ts";
+import type { TextRun } from "./layout/typeset.ts";
 
 /**
  * Renders a decision as an unsigned PDF. The output is deterministic for the same data and images.

@@ -6,12 +6,18 @@ import {
   layoutRecipients,
   layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, paginate } from "./draw-pages.ts";
-import { fullWidth, mm } from "./measures.ts";
-import { createPdfBuilder } from "./pdf-builder.ts";
-import { sideBySide, keepWithNext, spacer, stackBlocks, type LayoutBlock } from "./layout-block.ts";
-import { layoutTable } from "./table.ts";
-import { layoutParagraph, layoutText } from "./text-block.ts";
+import { drawPages, paginate } from "./layout/draw-pages.ts";
+import { fullWidth, mm } from "./drawing/measures.ts";
+import { createPdfBuilder } from "./file/pdf-builder.ts";
+import {
+  sideBySide,
+  keepWithNext,
+  spacer,
+  stackBlocks,
+  type LayoutBlock,
+} from "./layout/layout-block.ts";
+import { layoutTable } from "./layout/table.ts";
+import { layoutParagraph, layoutText } from "./layout/text-block.ts";
 
 const size = 13;
 

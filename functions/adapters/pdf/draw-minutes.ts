@@ -8,13 +8,19 @@ import {
   layoutRecipients,
   layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, paginate } from "./draw-pages.ts";
-import { fullWidth, mm } from "./measures.ts";
+import { drawPages, paginate } from "./layout/draw-pages.ts";
+import { fullWidth, mm } from "./drawing/measures.ts";
 import { layoutMemberTable, layoutNomineeTable, layoutRankingTable } from "./minutes-tables.ts";
-import { createPdfBuilder } from "./pdf-builder.ts";
-import { sideBySide, keepWithNext, type LayoutBlock, spacer, stackBlocks } from "./layout-block.ts";
-import { layoutParagraph, layoutText } from "./text-block.ts";
-import type { TextRun } from "./typeset.ts";
+import { createPdfBuilder } from "./file/pdf-builder.ts";
+import {
+  sideBySide,
+  keepWithNext,
+  type LayoutBlock,
+  spacer,
+  stackBlocks,
+} from "./layout/layout-block.ts";
+import { layoutParagraph, layoutText } from "./layout/text-block.ts";
+import type { TextRun } from "./layout/typeset.ts";
 
 /**
  * Renders a session's minutes as a PDF, to be signed by the secretary and chair. The output is

@@ -7,13 +7,13 @@ import {
   layoutTitle,
   withEndPunctuation,
 } from "./decree-parts.ts";
-import { drawPages, paginate } from "./draw-pages.ts";
-import { keepWithNext, type LayoutBlock, sideBySide, spacer } from "./layout-block.ts";
-import { fullWidth, mm } from "./measures.ts";
-import { createPdfBuilder } from "./pdf-builder.ts";
-import { layoutTable } from "./table.ts";
-import type { StructureTag } from "./tag.ts";
-import { layoutParagraph, layoutText, layoutUnderline } from "./text-block.ts";
+import { drawPages, paginate } from "./layout/draw-pages.ts";
+import { keepWithNext, type LayoutBlock, sideBySide, spacer } from "./layout/layout-block.ts";
+import { fullWidth, mm } from "./drawing/measures.ts";
+import { createPdfBuilder } from "./file/pdf-builder.ts";
+import { layoutTable } from "./layout/table.ts";
+import type { StructureTag } from "./file/tag.ts";
+import { layoutParagraph, layoutText, layoutUnderline } from "./layout/text-block.ts";
 
 const size = 13;
 

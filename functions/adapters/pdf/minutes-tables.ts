@@ -4,9 +4,9 @@ import type {
   MinutesDocument,
   MinutesRanking,
 } from "../../../schemas/documents/minutes-document.ts";
-import { fullWidth } from "./measures.ts";
-import type { LayoutBlock } from "./layout-block.ts";
-import { layoutTable, type PdfTableColumn } from "./table.ts";
+import { fullWidth } from "./drawing/measures.ts";
+import type { LayoutBlock } from "./layout/layout-block.ts";
+import { layoutTable, type PdfTableColumn } from "./layout/table.ts";
 
 const size = 11.5;
 

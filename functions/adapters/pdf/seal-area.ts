@@ -1,8 +1,8 @@
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
-import { type HorizontalSpan, mm } from "./measures.ts";
-import type { PdfBuilder } from "./pdf-builder.ts";
-import { formatPdfNumber, type Pen, type Rectangle } from "./pen.ts";
-import type { LayoutBlock } from "./layout-block.ts";
+import { type HorizontalSpan, mm } from "./drawing/measures.ts";
+import type { PdfBuilder } from "./file/pdf-builder.ts";
+import { formatPdfNumber, type Pen, type Rectangle } from "./drawing/pen.ts";
+import type { LayoutBlock } from "./layout/layout-block.ts";
 import { measureText, splitGraphemes } from "./shaping/shape-text.ts";
 
 /** The standard diameter of an agency's seal. */

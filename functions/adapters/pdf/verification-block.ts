@@ -1,10 +1,10 @@
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
-import { buildQrCode } from "./qr-code.ts";
-import { mm, type HorizontalSpan } from "./measures.ts";
-import { formatPdfNumber, type Pen } from "./pen.ts";
-import { stackBlocks, type LayoutBlock } from "./layout-block.ts";
-import type { StructureTag } from "./tag.ts";
-import { layoutText } from "./text-block.ts";
+import { buildQrCode } from "./drawing/qr-code.ts";
+import { mm, type HorizontalSpan } from "./drawing/measures.ts";
+import { formatPdfNumber, type Pen } from "./drawing/pen.ts";
+import { stackBlocks, type LayoutBlock } from "./layout/layout-block.ts";
+import type { StructureTag } from "./file/tag.ts";
+import { layoutText } from "./layout/text-block.ts";
 
 const qrCodeSize = 21 * mm;
 

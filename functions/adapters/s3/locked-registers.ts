@@ -1,5 +1,5 @@
 import { NumberInYear, ProducedDocument } from "../../../schemas/documents/produced-document.ts";
-import { numberClaimKey } from "../../../schemas/rules/decision-number.rules.ts";
+import { numberClaimKey } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { IssuedIndex, NumberRegister } from "../../ports/decisions.ts";
 import type { LockedTexts } from "./s3-locked-texts.ts";
 

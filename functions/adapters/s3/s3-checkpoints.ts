@@ -5,7 +5,7 @@ import {
 } from "@aws-sdk/client-s3";
 import { createS3Client } from "./s3-client.ts";
 import { reportHandledError } from "../../platform/report-failure.ts";
-import { type LoadedCheckpoint, SignedCheckpoint } from "../../../schemas/checkpoint.ts";
+import { type LoadedCheckpoint, SignedCheckpoint } from "../../../schemas/audit/checkpoint.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { CheckpointStore } from "../../ports/audit.ts";

@@ -1,4 +1,4 @@
-import { MailRecord } from "../../../schemas/mail.ts";
+import { MailRecord } from "../../../schemas/messaging/mail.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
 

@@ -1,14 +1,18 @@
 import * as z from "zod";
-import { type Mail, type MailKind, MailRecord } from "../../../schemas/mail.ts";
+import { type Mail, type MailKind, MailRecord } from "../../../schemas/messaging/mail.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { createAtFirstCall } from "../../platform/inject.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Mailer } from "../../ports/mail.ts";
-import { type LinkIssuerDeps, issueMailLink, insertMailSecret } from "../dynamodb/dynamo-links.ts";
+import {
+  type LinkIssuerDeps,
+  issueMailLink,
+  insertMailSecret,
+} from "../dynamodb/messaging/dynamo-links.ts";
 import { keys, indexPartitions } from "../dynamodb/keys.ts";
-import { buildMailItem, buildPendingMailRecord } from "../dynamodb/mail-outbox.ts";
+import { buildMailItem, buildPendingMailRecord } from "../dynamodb/messaging/mail-outbox.ts";
 import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
 import type { TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";

@@ -1,8 +1,8 @@
 import { SESv2Client, SendEmailCommand } from "@aws-sdk/client-sesv2";
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Mail } from "../../../schemas/mail.ts";
-import { formatMailAddress } from "../../../schemas/mail-header.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import { formatMailAddress } from "../../../schemas/messaging/mail-header.ts";
 import { withMailLayout } from "../../platform/mails/mail-body.ts";
 import { reportMailFailure } from "./mail-failures.ts";
 

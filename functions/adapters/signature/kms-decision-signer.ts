@@ -1,6 +1,6 @@
 import { createHash, createPublicKey, X509Certificate } from "node:crypto";
 import { reportFailure } from "../../platform/report-failure.ts";
-import { timeStampRules } from "../../../schemas/catalogue/time-stamp-rules.ts";
+import { timeStampRules } from "../../../schemas/catalogue/documents/time-stamp-rules.ts";
 import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
 import type { DecisionSigner } from "../../ports/decisions.ts";
 import { parsePemCertificates, isRootCertificate } from "./certificates.ts";

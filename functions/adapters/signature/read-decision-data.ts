@@ -1,14 +1,14 @@
 import { reportHandledError } from "../../platform/report-failure.ts";
 import { IssuedDocument } from "../../../schemas/decision.ts";
-import { describeDocumentData } from "../../../schemas/rules/produced-document.rules.ts";
+import { describeDocumentData } from "../../../schemas/rules/decisions/produced-document.rules.ts";
 import type { ClaimedDocumentReader, DecisionDataReader } from "../../ports/decisions.ts";
 import {
   createInspectionBudget,
   defaultInspectionLimits,
 } from "../inspection/inspection-budget.ts";
-import { findPdfObjects } from "../inspection/pdf-objects.ts";
-import { decompressStream } from "../inspection/pdf-streams.ts";
-import { hasDictName } from "../inspection/pdf-reader.ts";
+import { findPdfObjects } from "../inspection/pdf/pdf-objects.ts";
+import { decompressStream } from "../inspection/pdf/pdf-streams.ts";
+import { hasDictName } from "../inspection/pdf/pdf-reader.ts";
 
 /**
  * Extracts the JSON data embedded in a decision PDF. Returns undefined unless there is exactly one

@@ -6,7 +6,7 @@ import { reportHandledError } from "../../platform/report-failure.ts";
 import {
   timeStampRules,
   type TimeStampRules,
-} from "../../../schemas/catalogue/time-stamp-rules.ts";
+} from "../../../schemas/catalogue/documents/time-stamp-rules.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
 import { oid, validateCertificateChain } from "./certificates.ts";
 import { readTimeStamp } from "./read-time-stamp.ts";

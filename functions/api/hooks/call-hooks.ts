@@ -1,4 +1,4 @@
-import type { Webhook, ChangeFeedEntry } from "../../../schemas/webhook.ts";
+import type { Webhook, ChangeFeedEntry } from "../../../schemas/messaging/webhook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CallHooksInput, CallHooksOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";

@@ -1,8 +1,8 @@
-import type { Webhook } from "../../../schemas/webhook.ts";
+import type { Webhook } from "../../../schemas/messaging/webhook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

@@ -1,5 +1,5 @@
-import type { WebhookPayload, ChangeFeedEntry } from "../../../schemas/webhook.ts";
-import { NominationEnding, type Nomination } from "../../../schemas/nomination.ts";
+import type { WebhookPayload, ChangeFeedEntry } from "../../../schemas/messaging/webhook.ts";
+import { NominationEnding, type Nomination } from "../../../schemas/nominations/nomination.ts";
 import { StageNameSchema } from "../../../schemas/catalogue-codes.ts";
 
 /** Maximum number of registered webhooks. */

@@ -1,4 +1,4 @@
-import type { Webhook } from "../../../schemas/webhook.ts";
+import type { Webhook } from "../../../schemas/messaging/webhook.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";

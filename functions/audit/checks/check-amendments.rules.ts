@@ -1,7 +1,7 @@
 import type { AmendmentSummary, Decision } from "../../../schemas/decision.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { buildAmendmentEntry } from "../../decisions/archive/legal-status.rules.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 /** A decision and the other decisions that it refers to or that amend it. */

@@ -1,6 +1,6 @@
-import type { EventKind } from "../../../schemas/event.ts";
-import type { CandidateResult, Session } from "../../../schemas/session.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { EventKind } from "../../../schemas/nominations/event.ts";
+import type { CandidateResult, Session } from "../../../schemas/votes/session.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import {
   mayHaveBeenFrozen,
   wasCertainlyFrozen,

@@ -1,14 +1,14 @@
 import type { BallotBox } from "../../../schemas/ballots/ballot-box.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
-import type { Session, SessionResult } from "../../../schemas/session.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import {
   sessionListDigest,
   votersDigest,
   findBallotBoxProblem,
 } from "../../votes/count/check-ballots.rules.ts";
-import { roundCandidates, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { roundCandidates, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 /** The contents of a counted round's ballot box, as read for an audit. */

@@ -1,7 +1,7 @@
-import type { Checkpoint, ChainHead, LoadedCheckpoint } from "../../../schemas/checkpoint.ts";
+import type { Checkpoint, ChainHead, LoadedCheckpoint } from "../../../schemas/audit/checkpoint.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { canonicalJson, genesisHash } from "../../../schemas/values/audit-chain.ts";
 
 /** The head of a hash chain, with the checkpoint that recorded it. */

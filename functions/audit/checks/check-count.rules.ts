@@ -1,6 +1,6 @@
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
-import type { CandidateResult, Session, SessionResult } from "../../../schemas/session.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { CandidateResult, Session, SessionResult } from "../../../schemas/votes/session.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { tallyRound, type CandidateTally } from "../../votes/results/tally.rules.ts";

@@ -1,13 +1,16 @@
 import type { Decision, DecisionReference } from "../../../schemas/decision.ts";
-import type { NominationEvent } from "../../../schemas/event.ts";
-import type { Session } from "../../../schemas/session.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import {
   mayHaveBeenFrozen,
   wasCertainlyFrozen,
 } from "../../nominations/eligibility/freeze.rules.ts";
-import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import {
+  formatDecisionNumber,
+  yearOf,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { finalResults } from "../../votes/results/results.rules.ts";
 import { isWithdrawnOrLapsed, type NominationRecord } from "./check-nominations.rules.ts";
 import { listDifferences } from "./differences.rules.ts";

@@ -1,8 +1,8 @@
-import type { AcceptedFile, DossierFile, DossierVersion } from "../../../schemas/dossier.ts";
-import type { EventKind, NominationEvent } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { AcceptedFile, DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { EventKind, NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { findChainBreak } from "../../../schemas/values/audit-chain.ts";
 import { hashDossier } from "../../nominations/routing/submission.rules.ts";
 import { listDifferences } from "./differences.rules.ts";

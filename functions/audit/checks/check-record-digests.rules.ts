@@ -1,4 +1,4 @@
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import {
   amendmentHashKey,
   hashNominationRecords,

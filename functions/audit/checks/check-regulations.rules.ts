@@ -1,6 +1,6 @@
-import type { SeatEvent } from "../../../schemas/seat-change.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { SeatEvent } from "../../../schemas/registry/seat-change.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
 /**

@@ -2,7 +2,7 @@ import { Id } from "../../../schemas/primitives.ts";
 import {
   formatDecisionNumber,
   parseDecisionNumber,
-} from "../../../schemas/rules/decision-number.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 
 /** What to verify. `called` is its label in the report. */
 type AuditSubject = { readonly called: string } & (

@@ -1,7 +1,7 @@
 import { reportHandledError } from "../../platform/report-failure.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";

@@ -1,6 +1,9 @@
-import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import {
+  formatDecisionNumber,
+  yearOf,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { listArchivedNumbers, uniqueNumbers } from "../../decisions/archive/archived-decisions.ts";
 import type { SignedFileDeps } from "../../decisions/archive/signed-file.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";

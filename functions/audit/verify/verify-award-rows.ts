@@ -1,10 +1,13 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
-import type { PastAward } from "../../../schemas/registry.ts";
-import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
+import {
+  formatDecisionNumber,
+  yearOf,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { isSameName } from "../../../schemas/values/normalise-text.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import {
   listSignedAwards,
   parseCitedDecision,

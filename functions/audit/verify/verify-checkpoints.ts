@@ -1,12 +1,12 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Session } from "../../../schemas/session.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
-import { endedDecisionDigest } from "../../../schemas/rules/decision-digest.rules.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import { endedDecisionDigest } from "../../../schemas/rules/decisions/decision-digest.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import {
   endedSessionDigest,
   sessionOpeningDigest,
-} from "../../../schemas/rules/session-digests.rules.ts";
+} from "../../../schemas/rules/votes/session-digests.rules.ts";
 import { legacyOpeningDigest } from "../../votes/count/check-ballots.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {

@@ -1,6 +1,6 @@
-import { yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { tryRead } from "./read-records.ts";

@@ -1,9 +1,9 @@
 import type { EncryptedBallot } from "../../../schemas/ballots/ballot-box.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Session, SessionResult } from "../../../schemas/session.ts";
+import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
 import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { withCountedElectorate } from "../../votes/seats/seats.rules.ts";
 import type { DecryptedBallots } from "../../ports/ballots.ts";

@@ -1,6 +1,6 @@
 import type { VoterMarker } from "../../../schemas/ballots/ballot-box.ts";
-import type { Session, SessionResult } from "../../../schemas/session.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listDifferences } from "../checks/differences.rules.ts";

@@ -3,11 +3,11 @@ import {
   VerifyRecordInput,
   VerifyRecordOutput,
   type VerificationCheck,
-} from "../../../schemas/verification.ts";
+} from "../../../schemas/audit/verification.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
-import { yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { tryRead } from "./read-records.ts";
 import { parseAuditSubject } from "./parse-subject.rules.ts";

@@ -1,9 +1,9 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Session } from "../../../schemas/session.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { isDecidingRole } from "../../../schemas/rules/seat-log.rules.ts";
+import { isDecidingRole } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { checkAppliedRegulations, checkRegulations } from "../checks/check-regulations.rules.ts";
 import { checkSeats, checkSigner, type SeatLog } from "../checks/check-seats.rules.ts";

@@ -1,7 +1,10 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { type SignedFileDeps, loadVerifiedDecision } from "../../decisions/archive/signed-file.ts";
-import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import {
+  formatDecisionNumber,
+  yearOf,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
 import { tryRead } from "./read-records.ts";

@@ -1,6 +1,6 @@
 import type { Decision, DecisionReference } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { VerificationCheck } from "../../../schemas/verification.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import {
   type ArchiveDeps,
   listArchivedNumbers,
@@ -10,7 +10,7 @@ import { digestAuditChains } from "../../decisions/record/listed-nominations.ts"
 import { fingerprintDraft } from "../../decisions/sign/draft-fingerprint.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { finalResults } from "../../votes/results/results.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { checkAmendments } from "../checks/check-amendments.rules.ts";

@@ -1,5 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
-import { readBrowserId, withBrowserCookie } from "../../platform/browser-cookie.ts";
+import { readBrowserId, withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { readConsent } from "../../platform/pure/consent.ts";
@@ -10,7 +10,7 @@ import { EnterCodePage } from "./sign-in.page.tsx";
 import { isLongSecret, sanitiseLinkCode, codeRateLimits, parseCode } from "./sign-in.rules.ts";
 import { readCarriedInput } from "../../platform/forms/kept-input.ts";
 import { ResendPage } from "../../platform/forms/resend.page.tsx";
-import { createCsrfToken } from "../../platform/authentication.ts";
+import { createCsrfToken } from "../../platform/http/authentication.ts";
 
 const dependencies = [providers.random, providers.registry, providers.webSessions];
 

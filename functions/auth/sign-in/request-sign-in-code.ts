@@ -4,7 +4,7 @@ import {
   buildBrowserCookie,
   readBrowserId,
   withBrowserCookie,
-} from "../../platform/browser-cookie.ts";
+} from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";

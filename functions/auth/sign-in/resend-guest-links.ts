@@ -1,4 +1,4 @@
-import type { Link } from "../../../schemas/link.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { resentLinkMail } from "../resent-link.mails.ts";
 import { guestTaskTitles } from "./sign-in.mails.ts";

@@ -1,6 +1,6 @@
 import { Line } from "../../../schemas/primitives.ts";
-import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

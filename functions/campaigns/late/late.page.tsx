@@ -1,9 +1,9 @@
-import type { CampaignYear } from "../../../schemas/pledge.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { TextField } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { TextField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";

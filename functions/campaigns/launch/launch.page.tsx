@@ -1,5 +1,5 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";

@@ -1,6 +1,6 @@
 import type { LocalDate, Language } from "../../../schemas/primitives.ts";
-import type { CampaignYear } from "../../../schemas/pledge.ts";
-import type { Campaign } from "../../../schemas/registry.ts";
+import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
+import type { Campaign } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { type FieldInput, defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";

@@ -1,7 +1,7 @@
-import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
+import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";

@@ -1,6 +1,6 @@
 import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
-import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
-import type { Pledge, PledgeTarget } from "../../../schemas/pledge.ts";
+import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
+import type { Pledge, PledgeTarget } from "../../../schemas/registry/pledge.ts";
 import { type Language, Line } from "../../../schemas/primitives.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";

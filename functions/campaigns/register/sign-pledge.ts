@@ -1,6 +1,6 @@
 import { defaultPledgeTargets } from "../../../schemas/catalogue/default-targets.ts";
-import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
+import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
@@ -8,7 +8,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
+import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
 import { registrationState } from "../pledge.rules.ts";
 import type { Deps } from "../../ports/deps.ts";

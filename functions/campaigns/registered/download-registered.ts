@@ -1,4 +1,4 @@
-import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
+import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
 import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

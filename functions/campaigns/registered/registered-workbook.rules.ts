@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
+import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
 import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { pledgedTitleNames } from "../pledge-format.rules.ts";

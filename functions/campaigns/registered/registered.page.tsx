@@ -1,7 +1,7 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";

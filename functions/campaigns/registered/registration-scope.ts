@@ -1,5 +1,5 @@
-import type { CampaignYear } from "../../../schemas/pledge.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";

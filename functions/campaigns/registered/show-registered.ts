@@ -1,4 +1,4 @@
-import type { CampaignYear } from "../../../schemas/pledge.ts";
+import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

@@ -1,6 +1,6 @@
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";

@@ -1,5 +1,5 @@
 import { AwardeeLinePart, type AwardeeLineChange } from "../../../schemas/decision.ts";
-import type { AmendingAct } from "../../../schemas/nomination.ts";
+import type { AmendingAct } from "../../../schemas/nominations/nomination.ts";
 import { type Id, type Language, Line } from "../../../schemas/primitives.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";

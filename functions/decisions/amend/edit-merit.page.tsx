@@ -1,6 +1,6 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";

@@ -1,5 +1,5 @@
 import type { NomineeKind } from "../../../schemas/catalogue/awards.ts";
-import { maxMeritChars } from "../../../schemas/merit.ts";
+import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { meritMessages } from "../../nominations/report-content/merit.messages.ts";
 import { normaliseMerit } from "../../nominations/report-content/merit.rules.ts";

@@ -1,6 +1,6 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
-import { UnsavedInputPage } from "../../platform/components/unsaved-input.tsx";
+import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
 import type { AuthorisedRequest } from "../../platform/page.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";

@@ -1,6 +1,6 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision, AwardeeLineChange } from "../../../schemas/decision.ts";
-import type { AmendingAct } from "../../../schemas/nomination.ts";
+import type { AmendingAct } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import {

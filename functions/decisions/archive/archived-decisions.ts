@@ -1,6 +1,6 @@
 import type { IssuedDocument } from "../../../schemas/decision.ts";
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
-import { yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { reportHandledError } from "../../platform/report-failure.ts";

@@ -6,7 +6,7 @@ import {
   formatDecisionNumber,
   verifyPath,
   yearOf,
-} from "../../../schemas/rules/decision-number.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {

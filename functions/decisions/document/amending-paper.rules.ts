@@ -4,7 +4,7 @@ import type {
   DecisionDocument,
   PrintedAwardee,
 } from "../../../schemas/documents/document.ts";
-import type { SeasonKind } from "../../../schemas/registry.ts";
+import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "../../nominations/letters/grant.rules.ts";
 import { formatFullCitation, decisionSubject } from "./decision-names.rules.ts";
 

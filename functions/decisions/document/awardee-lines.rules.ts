@@ -1,8 +1,8 @@
 import type { AmendmentSummary, Awardee, Decision } from "../../../schemas/decision.ts";
 import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
-import { asOf } from "../../../schemas/rules/former-facts.rules.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
 
 /**
  * An awardee's line with all amendments applied, and the id of the decision that revoked the award,

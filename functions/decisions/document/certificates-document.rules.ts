@@ -1,17 +1,17 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { signingBodies } from "../../../schemas/catalogue/signing-capacities.ts";
+import { signingBodies } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Nominee } from "../../../schemas/nomination.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import {
   decisionCode,
   formatDecisionNumber,
   verifyPath,
   yearOf,
-} from "../../../schemas/rules/decision-number.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { normalisePersonName, stripTitles } from "../../../schemas/values/normalise-text.ts";
 import { currentAwardeeLines } from "./awardee-lines.rules.ts";
 import { signatureBlock } from "../signer/signer.rules.ts";

@@ -1,5 +1,5 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { signingBodies } from "../../../schemas/catalogue/signing-capacities.ts";
+import { signingBodies } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { Decision, IssuedDocument } from "../../../schemas/decision.ts";
 import type {
   Article,
@@ -8,10 +8,14 @@ import type {
   DocumentMode,
 } from "../../../schemas/documents/document.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation, SeasonKind } from "../../../schemas/registry.ts";
+import type { Organisation, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "../../nominations/letters/grant.rules.ts";
 import { proceduralLegalBases, type CouncilResult } from "../../nominations/letters/bases.rules.ts";
-import { decisionCode, verifyPath, yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import {
+  decisionCode,
+  verifyPath,
+  yearOf,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { buildAmendmentText } from "./amending-paper.rules.ts";
 import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 import { buildSignedRecord } from "../archive/signed-record.rules.ts";

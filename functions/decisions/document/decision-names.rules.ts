@@ -1,13 +1,13 @@
 import { getAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { signingBodies } from "../../../schemas/catalogue/signing-capacities.ts";
+import { signingBodies } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { Amendment, DecisionCancellation, Decision } from "../../../schemas/decision.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { SeasonKind } from "../../../schemas/registry.ts";
+import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import { formatAwardeeCount, formatGrantSubject } from "../../nominations/letters/grant.rules.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
-import { type NumberAndDate } from "../../../schemas/rules/decision-citation.rules.ts";
+import { type NumberAndDate } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
 
 /**
  * Formats the full citation used in official documents: `Quyết định số 05/QĐ-LMHTXVN ngày 08 tháng

@@ -1,7 +1,7 @@
 import type { DecisionDocument, PrintedAwardee } from "../../../schemas/documents/document.ts";
 import { decisionDocumentText } from "../../platform/messages/decision-document.messages.ts";
 import { nationalHeading } from "../../../schemas/documents/national-heading.ts";
-import { SampleStamp } from "../../platform/components/sample-stamp.tsx";
+import { SampleStamp } from "../../platform/components/documents/sample-stamp.tsx";
 
 type Props = {
   readonly paper: DecisionDocument;

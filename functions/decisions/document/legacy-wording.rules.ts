@@ -1,7 +1,7 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { SeasonKind } from "../../../schemas/registry.ts";
+import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import {
   formatAwardeeKinds,

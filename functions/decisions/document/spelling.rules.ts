@@ -1,5 +1,5 @@
 import { type Awardee, AwardeeLinePart, type Decision } from "../../../schemas/decision.ts";
-import type { Actor } from "../../../schemas/event.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
 import { type Instant, type Language, Line } from "../../../schemas/primitives.ts";
 import {
   findUnprintable,

@@ -1,6 +1,6 @@
 import type { Decision, LegalTerms } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { SeasonKind } from "../../../schemas/registry.ts";
+import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import {
   formatAwardeeKinds,
   formatGrantPhrase,

@@ -1,11 +1,11 @@
 import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Season } from "../../../schemas/registry.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

@@ -1,8 +1,8 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Awardee } from "../../../schemas/decision.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { DraftDecisionsInput, DraftDecisionsOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -1,5 +1,5 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";

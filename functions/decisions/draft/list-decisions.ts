@@ -1,5 +1,5 @@
-import type { ListedNomination } from "../../../schemas/nomination.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -9,7 +9,7 @@ import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { DecisionsPage, type UndecidedGroup } from "./decisions.page.tsx";
 import { loadUndecidedNominations, type UndecidedNomination } from "./undecided-nominations.ts";
-import { yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { slicePage } from "../../platform/pure/slice-page.ts";

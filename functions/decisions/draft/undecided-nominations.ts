@@ -1,5 +1,5 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";

@@ -9,7 +9,10 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { tryWriteAuditCheckpoint } from "../../platform/audit-checkpoint.ts";
 import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import {
+  formatDecisionNumber,
+  yearOf,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import {

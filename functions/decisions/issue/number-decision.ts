@@ -1,6 +1,6 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";

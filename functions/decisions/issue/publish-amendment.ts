@@ -1,7 +1,7 @@
 import type { Amendment, Awardee } from "../../../schemas/decision.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { awardAmendedEmail } from "../record/amendment.mails.ts";
@@ -11,7 +11,7 @@ import { buildAmendmentEntry } from "../archive/legal-status.rules.ts";
 import {
   type NumberedDecision,
   buildPastAward,
-} from "../../../schemas/rules/issued-award.rules.ts";
+} from "../../../schemas/rules/decisions/issued-award.rules.ts";
 
 /**
  * Applies an issued amendment: marks the original decision and clears its `pending` flag, updates

@@ -9,14 +9,14 @@ import { IllegalMove, NotFound, Unavailable } from "../../platform/pure/errors.t
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
 import { recordAnswerAndResume } from "../../nominations/routing/answer-stage.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { decisionNotIssuedEmail, decisionPublishedEmail } from "../record/decision.mails.ts";
 import { signerActor } from "../signer/signer.rules.ts";
 import {
   type NumberedDecision,
   buildPastAward,
-} from "../../../schemas/rules/issued-award.rules.ts";
+} from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { publishAmendment } from "./publish-amendment.ts";
 
 const dependencies = [

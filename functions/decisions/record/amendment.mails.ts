@@ -1,15 +1,15 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Amendment } from "../../../schemas/decision.ts";
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import type { NominationMailContext } from "../../nominations/dossier/nomination.mails.ts";
 import {
   formatDecisionNumber,
   verifyPath,
   yearOf,
-} from "../../../schemas/rules/decision-number.rules.ts";
-import { formatShortCitation } from "../../../schemas/rules/decision-citation.rules.ts";
-import type { NumberedDecision } from "../../../schemas/rules/issued-award.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { formatShortCitation } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
+import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
 
 /** Messages for emails about a decision that amends or revokes another. */
 export const amendmentMessages = {

@@ -1,8 +1,8 @@
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Mail, MailKind } from "../../../schemas/mail.ts";
+import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Person, Season } from "../../../schemas/registry.ts";
+import type { Person, Season } from "../../../schemas/registry/registry.ts";
 import { type MailBlock, renderMailBody } from "../../platform/mails/mail-body.ts";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
@@ -10,7 +10,7 @@ import {
   formatDecisionNumber,
   verifyPath,
   yearOf,
-} from "../../../schemas/rules/decision-number.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { decisionLabel } from "../document/decision-names.rules.ts";
 import { amendmentMessages } from "./amendment.mails.ts";

@@ -1,6 +1,6 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import type { NewEvent } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";

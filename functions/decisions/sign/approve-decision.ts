@@ -1,5 +1,5 @@
 import type { DecisionApproval, Awardee, Decision } from "../../../schemas/decision.ts";
-import type { Link } from "../../../schemas/link.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";

@@ -1,6 +1,6 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { DossierReading } from "../../nominations/dossier-view/dossier-reading.page.tsx";
 import type { RecordedAward } from "../../nominations/eligibility/declared-awards.rules.ts";
 import type { StageResult } from "../../nominations/evidence/stage-results.rules.ts";

@@ -1,5 +1,5 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { summaryCardMessages } from "../../nominations/evidence/summary-card.messages.ts";
 import { Fold } from "../../platform/components/fold.tsx";

@@ -1,6 +1,6 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Link } from "../../../schemas/link.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";

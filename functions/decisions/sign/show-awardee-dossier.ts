@@ -9,8 +9,8 @@ import {
   redirectToSubmittedFile,
 } from "../../nominations/files/redirect-to-submitted-file.ts";
 import { listStageResults } from "../../nominations/evidence/stage-results.rules.ts";
-import { fileOpenerFor } from "../../platform/file-reply.ts";
-import { frameable, htmlReplyWithFrames } from "../../platform/framing.ts";
+import { fileOpenerFor } from "../../platform/http/file-reply.ts";
+import { frameable, htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";

@@ -1,8 +1,8 @@
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
-import { ChoiceButton } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import { ChoiceButton } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
@@ -10,7 +10,7 @@ import {
   type PasskeyRequest,
   PasskeyFields,
   PasskeyRejectedNotice,
-} from "../../platform/components/passkey-fields.tsx";
+} from "../../platform/components/forms/passkey-fields.tsx";
 import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
@@ -21,11 +21,11 @@ import type { DraftPart } from "./draft-fingerprint.rules.ts";
 import type { signForm } from "./sign-form.rules.ts";
 import { signMessages } from "./sign.messages.ts";
 import type { UnprintableText } from "../../../schemas/values/printable.ts";
-import { UnprintableNotice } from "../../platform/components/unprintable-notice.tsx";
+import { UnprintableNotice } from "../../platform/components/forms/unprintable-notice.tsx";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { MissingSubmissionNotice } from "../../nominations/dossier-view/dossier-parts.page.tsx";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { EvidenceCard } from "./evidence.page.tsx";
 
 type Props = {

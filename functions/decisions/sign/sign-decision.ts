@@ -1,5 +1,5 @@
 import type { Decision, DecisionApproval } from "../../../schemas/decision.ts";
-import type { Link } from "../../../schemas/link.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";

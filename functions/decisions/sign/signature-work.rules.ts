@@ -2,7 +2,7 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Seat } from "../../../schemas/registry.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import {
   countDueReminders,

@@ -1,5 +1,5 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { extendDeadline, signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";

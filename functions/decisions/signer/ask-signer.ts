@@ -1,7 +1,7 @@
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,7 +1,7 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import type { Actor } from "../../../schemas/event.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";

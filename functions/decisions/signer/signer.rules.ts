@@ -4,9 +4,9 @@ import {
   signingBodies,
   type SigningCapacity,
   signingCapacities,
-} from "../../../schemas/catalogue/signing-capacities.ts";
+} from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Actor } from "../../../schemas/event.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { SignatureBlock } from "../../../schemas/documents/document.ts";
 
 /** A signer's name and signing capacity. Without `signsAs`, the person signs in their own name. */

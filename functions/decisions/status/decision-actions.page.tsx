@@ -1,8 +1,8 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { findAmendmentBlocker } from "../archive/legal-status.rules.ts";

@@ -1,7 +1,7 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatCancellationReason } from "../document/decision-names.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";

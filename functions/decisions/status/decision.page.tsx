@@ -1,6 +1,6 @@
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -12,7 +12,7 @@ import {
   formatDecisionNumber,
   verifyPath,
   yearOf,
-} from "../../../schemas/rules/decision-number.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";

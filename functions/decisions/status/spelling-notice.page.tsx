@@ -1,6 +1,6 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { UnprintableNotice } from "../../platform/components/unprintable-notice.tsx";
+import { UnprintableNotice } from "../../platform/components/forms/unprintable-notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";

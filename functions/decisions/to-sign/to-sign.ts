@@ -1,6 +1,6 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -1,5 +1,5 @@
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
-import type { Organisation, PastAward } from "../../../schemas/registry.ts";
+import type { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
 import { lineageNames, selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
 import { loadPastAwards } from "../../nominations/eligibility/past-awards.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -12,7 +12,7 @@ import {
   parseCitedDecision,
 } from "../archive/signed-awards.rules.ts";
 import { loadVerifiedDecision, type SignedFileDeps } from "../archive/signed-file.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 
 /** A unit's awards, newest first. */
 export type UnitAwards = {

@@ -1,6 +1,6 @@
 import type { QrCodeShape } from "../../../schemas/documents/document.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation, PastAward } from "../../../schemas/registry.ts";
+import type { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
@@ -9,7 +9,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { describeAwardDecision } from "./unit-awards.rules.ts";
 import { awardRecordMessages } from "./unit-awards.messages.ts";
-import { QrCode } from "../../platform/components/qr-code.tsx";
+import { QrCode } from "../../platform/components/documents/qr-code.tsx";
 
 type Props = {
   readonly pageContext: PageContext;

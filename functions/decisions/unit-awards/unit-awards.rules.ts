@@ -1,5 +1,5 @@
-import type { PastAward } from "../../../schemas/registry.ts";
-import { verifyPathForCitation } from "../../../schemas/rules/decision-number.rules.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
+import { verifyPathForCitation } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 
 /**

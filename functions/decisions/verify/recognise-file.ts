@@ -3,7 +3,7 @@ import {
   formatDecisionNumber,
   verifyPath,
   yearOf,
-} from "../../../schemas/rules/decision-number.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { judgeCertificates, type RecognisedFile } from "./recognised-file.rules.ts";
 import { loadVerifiedDecision, type SignedFileDeps } from "../archive/signed-file.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,4 +1,4 @@
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { type SignedFileDeps, loadVerifiedDecision } from "../archive/signed-file.ts";
 import {

@@ -1,17 +1,20 @@
-import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import {
   fieldAriaAttributes,
   ErrorSummary,
   Field,
   type FieldError,
   TextField,
-} from "../../platform/components/field.tsx";
+} from "../../platform/components/forms/field.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { formatDecisionNumber, verifyPath } from "../../../schemas/rules/decision-number.rules.ts";
+import {
+  formatDecisionNumber,
+  verifyPath,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { comparisonMessages } from "./comparison.messages.ts";
 import { RecognisedFileNotice } from "./recognised-file.page.tsx";

@@ -1,5 +1,5 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { SeatChoice } from "./reassign.rules.ts";
 import type { DeskRow } from "./desk.rules.ts";
 import {

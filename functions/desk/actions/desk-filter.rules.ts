@@ -1,7 +1,7 @@
 import { isStage, type StageName } from "../../../schemas/catalogue/stages.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import {
   matchesSearch,
   normaliseForSearch,

@@ -1,4 +1,4 @@
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { isOverdue } from "./desk-filter.rules.ts";

@@ -1,5 +1,5 @@
-import type { ListedNomination } from "../../../schemas/nomination.ts";
-import type { Stall } from "../../../schemas/stage.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { Stall } from "../../../schemas/nominations/stage.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { UnreachedRecipient } from "../../platform/mails/unreached.rules.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";

@@ -1,8 +1,8 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";

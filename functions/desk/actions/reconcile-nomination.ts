@@ -1,6 +1,6 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { resumeWorkflow } from "../../nominations/routing/answer-stage.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,7 +1,7 @@
-import type { Mail, MailRecord } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Mail, MailRecord } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";

@@ -1,5 +1,5 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { WaitingCount } from "../../../schemas/stage.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 

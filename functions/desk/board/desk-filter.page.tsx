@@ -1,8 +1,8 @@
 import { stages } from "../../../schemas/catalogue/stages.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { CheckboxField, SelectField, TextField } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CheckboxField, SelectField, TextField } from "../../platform/components/forms/field.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import { type DeskFilter, isFiltered } from "../actions/desk-filter.rules.ts";

@@ -1,6 +1,6 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";

@@ -1,8 +1,8 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { MailRecord } from "../../../schemas/mail.ts";
-import type { Objection } from "../../../schemas/objection.ts";
-import type { Season } from "../../../schemas/registry.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
+import type { Objection } from "../../../schemas/nominations/objection.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { decisionLabel } from "../../decisions/document/decision-names.rules.ts";
 import { ActionList } from "../../platform/components/action-list.tsx";
 import { Fold } from "../../platform/components/fold.tsx";

@@ -1,4 +1,4 @@
-import type { MailRecord } from "../../../schemas/mail.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { SilentVote } from "../../../schemas/runtime/operation.ts";
 import { Notice } from "../../platform/components/notice.tsx";

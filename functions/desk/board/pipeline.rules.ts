@@ -1,7 +1,7 @@
 import { isStage, type StageName, stages } from "../../../schemas/catalogue/stages.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { WaitingTotals } from "../../../schemas/stage.ts";
+import type { WaitingTotals } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isOverdue } from "../actions/desk-filter.rules.ts";
 

@@ -19,7 +19,7 @@ import { loadRemindersFromQuery } from "../../work/stalls/reminded-today.ts";
 import { groupStalledRows } from "./stall-groups.rules.ts";
 import { loadEscalatedWork } from "../../work/records/load-escalated.ts";
 import { listLateWork } from "../../work/task.rules.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";

@@ -1,4 +1,4 @@
-import { stallKinds } from "../../../schemas/stage.ts";
+import { stallKinds } from "../../../schemas/nominations/stage.ts";
 import type { DeskRow, StalledRow } from "../actions/desk.rules.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
 

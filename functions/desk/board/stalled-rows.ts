@@ -1,6 +1,6 @@
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Stall } from "../../../schemas/stage.ts";
+import type { Stall } from "../../../schemas/nominations/stage.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";

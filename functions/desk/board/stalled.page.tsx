@@ -1,9 +1,9 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { Objection } from "../../../schemas/objection.ts";
+import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { ActionList } from "../../platform/components/action-list.tsx";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";

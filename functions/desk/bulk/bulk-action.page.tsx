@@ -1,10 +1,10 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { RadioGroup } from "../../platform/components/choices.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { RadioGroup } from "../../platform/components/forms/choices.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { ErrorSummary } from "../../platform/components/field.tsx";
+import { ErrorSummary } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";

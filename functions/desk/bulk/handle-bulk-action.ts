@@ -1,5 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";

@@ -1,4 +1,4 @@
-import { type Freeze, FreezeKind, FreezeOutcome } from "../../../schemas/freeze.ts";
+import { type Freeze, FreezeKind, FreezeOutcome } from "../../../schemas/nominations/freeze.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import {
   extractCitations,

@@ -1,7 +1,7 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import * as providers from "../../adapters/providers.ts";
 import { alignSignatureDeadline } from "../../decisions/signer/align-signature-deadline.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -1,6 +1,6 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import {

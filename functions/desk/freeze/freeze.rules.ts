@@ -1,9 +1,9 @@
-import type { NewEvent, NominationEvent } from "../../../schemas/event.ts";
-import type { Freeze, FreezeOutcome } from "../../../schemas/freeze.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { NewEvent, NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Freeze, FreezeOutcome } from "../../../schemas/nominations/freeze.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { resumeAfterHold } from "../../nominations/eligibility/freeze.rules.ts";
 

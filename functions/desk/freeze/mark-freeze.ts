@@ -1,8 +1,8 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { findActiveDecision } from "../../decisions/record/listed-nominations.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";

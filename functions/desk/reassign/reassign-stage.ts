@@ -1,6 +1,6 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import { UnsavedInputPage } from "../../platform/components/unsaved-input.tsx";
+import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
 import { inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";

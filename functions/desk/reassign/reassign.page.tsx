@@ -1,6 +1,6 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";

@@ -1,8 +1,8 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { successorsOn } from "../../../schemas/rules/successors.rules.ts";
+import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { clusterAfterMergers, type SuccessorMap } from "../../registry/units/mergers.rules.ts";

@@ -1,4 +1,4 @@
-import type { MailFailure } from "../../../schemas/mail.ts";
+import type { MailFailure } from "../../../schemas/messaging/mail.ts";
 import type { RecordBounceInput } from "../../../schemas/runtime/steps.ts";
 
 /**

@@ -1,5 +1,5 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Organisation, Person, RoleName } from "../../../schemas/registry.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Organisation, Person, RoleName } from "../../../schemas/registry/registry.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import type { MovedSeat } from "../../registry/units/mergers.rules.ts";

@@ -1,9 +1,9 @@
 import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
-import type { Cluster, Seat } from "../../../schemas/registry.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
+import type { Cluster, Seat } from "../../../schemas/registry/registry.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
+import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationWorkflowState } from "../actions/reconcile-nomination.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";

@@ -1,7 +1,7 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import {
   cancelIfNoAwardeesLeft,
   resumeDecisionWorkflow,

@@ -1,5 +1,5 @@
-import type { NewLink } from "../../../schemas/link.ts";
-import type { Mail } from "../../../schemas/mail.ts";
+import type { NewLink } from "../../../schemas/auth/link.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { loadReviewingSeats, loadPendingWork } from "../../nominations/waiting/pending-work.ts";
 import { loadWorkOfLink } from "../../work/records/load-linked-work.ts";

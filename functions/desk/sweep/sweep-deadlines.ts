@@ -1,6 +1,6 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { SweepDeadlinesInput, SweepDeadlinesOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -1,6 +1,6 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Organisation, PersonRole } from "../../../schemas/registry.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation, PersonRole } from "../../../schemas/registry/registry.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { dayBefore, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";

@@ -1,4 +1,4 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { BatchPosition } from "../../ports/paging.ts";
 import {

@@ -1,9 +1,9 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Actor } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { cancelIfNoAwardeesLeft } from "../../decisions/record/end-decision.ts";

@@ -1,9 +1,9 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { isGeneratedSlot } from "../../../schemas/catalogue/slots.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import { isGeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CheckboxGroup } from "../../platform/components/forms/choices.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";

@@ -1,6 +1,6 @@
-import { getReportOutline } from "../../../schemas/catalogue/outlines.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import { getReportOutline } from "../../../schemas/catalogue/documents/outlines.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

@@ -1,5 +1,5 @@
-import type { ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,7 +1,7 @@
-import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
-import type { ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
-import { maxMeritChars } from "../../../schemas/merit.ts";
-import type { Nomination, NominationDetails } from "../../../schemas/nomination.ts";
+import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
+import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
+import type { Nomination, NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import {
   type FieldChange,

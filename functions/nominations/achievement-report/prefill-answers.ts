@@ -1,6 +1,6 @@
 import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { PastAward } from "../../../schemas/registry.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadPastAwards } from "../eligibility/past-awards.ts";

@@ -1,7 +1,10 @@
-import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
+import type {
+  OutlineFigure,
+  ReportOutline,
+} from "../../../schemas/catalogue/documents/outline-parts.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
-import { TextField } from "../../platform/components/field.tsx";
+import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
+import { TextField } from "../../platform/components/forms/field.tsx";
 import { formatFigure, parseNumber, reportNumberField } from "../../platform/pure/number-input.ts";
 import { describeMessages } from "../report-content/describe.messages.ts";
 import { figureFieldName, parseReportedFigures } from "../report-content/reported-figures.rules.ts";

@@ -1,6 +1,6 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import { FactName } from "../../../schemas/assisted-writing.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";

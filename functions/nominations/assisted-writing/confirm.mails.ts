@@ -1,4 +1,4 @@
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import {
   awardName,
   nominationFactsBlock,

@@ -1,9 +1,9 @@
 import { getAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { AcceptedFile } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { FactName } from "../../../schemas/assisted-writing.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { TypedTexts } from "../../platform/components/kept-input.tsx";
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { FactName } from "../../../schemas/nominations/assisted-writing.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";

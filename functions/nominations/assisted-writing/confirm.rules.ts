@@ -3,7 +3,7 @@ import {
   FactName,
   type CheckedFact,
   type AssistedWriting,
-} from "../../../schemas/assisted-writing.ts";
+} from "../../../schemas/nominations/assisted-writing.ts";
 import type { ConfirmableFact } from "../report-content/writing.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";

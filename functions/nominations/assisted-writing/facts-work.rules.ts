@@ -1,4 +1,4 @@
-import { FactName } from "../../../schemas/assisted-writing.ts";
+import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";

@@ -5,7 +5,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
-import { fileReply } from "../../platform/file-reply.ts";
+import { fileReply } from "../../platform/http/file-reply.ts";
 
 const dependencies = [
   providers.clock,

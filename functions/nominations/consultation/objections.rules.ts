@@ -1,5 +1,5 @@
-import type { NominationEvent } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 
 /** Checks whether a nominee is currently published, and so open to public objections. */

@@ -1,6 +1,6 @@
-import type { NominationEvent } from "../../../schemas/event.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { type Question, extractQuestions } from "./questions.rules.ts";
 
 /** The opinions that an outside office can give on a nominee. */

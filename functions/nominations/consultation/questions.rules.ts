@@ -1,4 +1,4 @@
-import type { Actor, NominationEvent } from "../../../schemas/event.ts";
+import type { Actor, NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 
 /** The text of a question or answer, with its author's name at the time. */

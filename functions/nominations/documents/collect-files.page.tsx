@@ -1,5 +1,5 @@
-import { isGeneratedSlot, slots } from "../../../schemas/catalogue/slots.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { isGeneratedSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
@@ -17,7 +17,7 @@ import { scoreMessages } from "../scoring/scores.messages.ts";
 import { filesMessages } from "../files/files.messages.ts";
 import { SlotFiles } from "./slot-files.page.tsx";
 import { type SlotUploadForm, SlotUploads } from "./slot-uploads.page.tsx";
-import { UploadExpiryNote } from "../../platform/components/upload-form.tsx";
+import { UploadExpiryNote } from "../../platform/components/forms/upload-form.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 /** The headings and links of an upload page, which serves either one dossier or a people list. */

@@ -1,7 +1,7 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { DossierFile } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -10,7 +10,7 @@ import {
   redirectToSubmittedFile,
 } from "../files/redirect-to-submitted-file.ts";
 import { parseSubmissionFileName } from "../dossier/province-submission.rules.ts";
-import { fileReply } from "../../platform/file-reply.ts";
+import { fileReply } from "../../platform/http/file-reply.ts";
 import { asRequested } from "../files/files.rules.ts";
 
 const dependencies = [

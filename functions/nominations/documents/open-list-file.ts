@@ -5,7 +5,7 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { loadOwnPeopleList } from "../dossier/find-people-list.ts";
-import { fileReply } from "../../platform/file-reply.ts";
+import { fileReply } from "../../platform/http/file-reply.ts";
 import { asRequested } from "../files/files.rules.ts";
 
 const dependencies = [providers.files, providers.peopleLists];

@@ -1,4 +1,4 @@
-import type { DossierFile } from "../../../schemas/dossier.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";

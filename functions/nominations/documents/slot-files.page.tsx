@@ -1,8 +1,8 @@
-import type { AcceptedFile } from "../../../schemas/dossier.ts";
-import { CsrfField } from "../../platform/components/field.tsx";
-import { FileList, FileRow } from "../../platform/components/file-list.tsx";
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { UploadForm } from "../../platform/components/upload-form.tsx";
+import { UploadForm } from "../../platform/components/forms/upload-form.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { RefusedFile, SlotEntry } from "../dossier/checklist.rules.ts";
 import { ReturnReasonsNotice } from "../dossier-view/dossier-parts.page.tsx";

@@ -1,7 +1,10 @@
-import { type Slot, slots } from "../../../schemas/catalogue/slots.ts";
-import { maxFilesPerDossier } from "../../../schemas/dossier.ts";
+import { type Slot, slots } from "../../../schemas/catalogue/documents/slots.ts";
+import { maxFilesPerDossier } from "../../../schemas/files/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { type PresignedUploadForm, UploadForm } from "../../platform/components/upload-form.tsx";
+import {
+  type PresignedUploadForm,
+  UploadForm,
+} from "../../platform/components/forms/upload-form.tsx";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { filesMessages } from "../files/files.messages.ts";
 import { maxFilesInSlot } from "../files/pages.rules.ts";

@@ -1,14 +1,14 @@
-import { slots } from "../../../schemas/catalogue/slots.ts";
-import type { AcceptedFile } from "../../../schemas/dossier.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { FileList, FileRow } from "../../platform/components/file-list.tsx";
+import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import { describeMessages, formatDoubt } from "../report-content/describe.messages.ts";
 import type { Doubt } from "../report-content/doubts.rules.ts";
 import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { submissionFileName, type SubmissionPart } from "../dossier/province-submission.rules.ts";

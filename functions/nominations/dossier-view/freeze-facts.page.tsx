@@ -1,4 +1,4 @@
-import type { Freeze } from "../../../schemas/freeze.ts";
+import type { Freeze } from "../../../schemas/nominations/freeze.ts";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";

@@ -1,6 +1,6 @@
-import { maxMeritChars } from "../../../schemas/merit.ts";
+import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { FieldError } from "../../platform/components/field.tsx";
+import type { FieldError } from "../../platform/components/forms/field.tsx";
 import { meritMessages } from "../report-content/merit.messages.ts";
 import { isMeritTooLong } from "../report-content/merit.rules.ts";
 import { unprintableErrors } from "../../platform/messages/unprintable.messages.ts";

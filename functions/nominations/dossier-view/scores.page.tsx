@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Criterion } from "../../../schemas/scale.ts";
-import type { AwardedPoints, ScoreLine, ScoreSheet } from "../../../schemas/scores.ts";
+import type { Criterion } from "../../../schemas/nominations/scale.ts";
+import type { AwardedPoints, ScoreLine, ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormField } from "../../platform/forms/form.page.tsx";

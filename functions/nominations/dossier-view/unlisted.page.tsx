@@ -1,4 +1,4 @@
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";

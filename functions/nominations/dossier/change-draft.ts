@@ -1,8 +1,8 @@
-import type { DossierFile } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { UnsavedInputPage } from "../../platform/components/unsaved-input.tsx";
+import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
 import { versionOf } from "../../platform/forms/concurrent-edit.rules.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { PageRequest } from "../../platform/page.ts";

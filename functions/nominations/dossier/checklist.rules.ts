@@ -1,10 +1,14 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { isGeneratedSlot, slotNames, type Slot } from "../../../schemas/catalogue/slots.ts";
-import type { AcceptedFile, DossierFile } from "../../../schemas/dossier.ts";
-import type { NominationEvent } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import {
+  isGeneratedSlot,
+  slotNames,
+  type Slot,
+} from "../../../schemas/catalogue/documents/slots.ts";
+import type { AcceptedFile, DossierFile } from "../../../schemas/files/dossier.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { ScoringScale } from "../../../schemas/scale.ts";
+import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import { type DetailField, getNominationDetails } from "./editing.rules.ts";
 import { currentFiles } from "../files/file-order.rules.ts";
 

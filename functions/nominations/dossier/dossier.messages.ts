@@ -1,5 +1,5 @@
-import { slots } from "../../../schemas/catalogue/slots.ts";
-import type { Nomination, Nominee } from "../../../schemas/nomination.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination, Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { DossierGap } from "./checklist.rules.ts";
 import type { DetailField } from "./editing.rules.ts";

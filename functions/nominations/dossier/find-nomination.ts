@@ -1,6 +1,6 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import {

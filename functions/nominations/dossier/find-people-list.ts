@@ -1,6 +1,6 @@
-import type { PeopleList } from "../../../schemas/people-list.ts";
+import type { PeopleList } from "../../../schemas/nominations/people-list.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";

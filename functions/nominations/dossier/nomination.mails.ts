@@ -1,13 +1,13 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Mail, MailKind } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Person, Season } from "../../../schemas/registry.ts";
+import type { Person, Season } from "../../../schemas/registry/registry.ts";
 import { renderMailBody, type MailBlock } from "../../platform/mails/mail-body.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 
 /** The data that every email about a nomination is built from. */

@@ -1,5 +1,5 @@
 import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";

@@ -1,6 +1,6 @@
-import type { DossierFile } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { ListedPerson, PeopleList } from "../../../schemas/people-list.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import { type SlotEntry, buildSlotEntries } from "./checklist.rules.ts";
 import { type NominationFilesUpdate, addCheckedFile } from "../files/files.rules.ts";

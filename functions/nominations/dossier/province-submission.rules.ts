@@ -1,6 +1,6 @@
-import { submissionLetterTemplates } from "../../../schemas/catalogue/letter-templates.ts";
-import type { DossierFile } from "../../../schemas/dossier.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import { submissionLetterTemplates } from "../../../schemas/catalogue/documents/letter-templates.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import {
   ProvinceSubmission,
   SubmissionFile,

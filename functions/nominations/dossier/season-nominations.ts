@@ -1,8 +1,8 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { NominationSummary, Nominee } from "../../../schemas/nomination.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
-import { isSameNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 

@@ -1,7 +1,7 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Competence } from "../../../schemas/catalogue/competences.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { buildLegalRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
 import type { LegalChange } from "../../../schemas/law/legal-register.ts";

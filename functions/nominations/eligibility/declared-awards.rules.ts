@@ -1,5 +1,5 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { PastAward } from "../../../schemas/registry.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { formatPastAwards } from "./new-nomination.rules.ts";

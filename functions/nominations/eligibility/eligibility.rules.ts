@@ -5,8 +5,13 @@ import {
   type NomineeKind,
 } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { FactName } from "../../../schemas/assisted-writing.ts";
-import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry.ts";
+import type { FactName } from "../../../schemas/nominations/assisted-writing.ts";
+import type {
+  Campaign,
+  Organisation,
+  PastAward,
+  Season,
+} from "../../../schemas/registry/registry.ts";
 import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
 import type { CompetenceObstacle } from "./competence.rules.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";

@@ -1,9 +1,9 @@
 import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
-import type { NominationEvent } from "../../../schemas/event.ts";
-import type { Freeze } from "../../../schemas/freeze.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Freeze } from "../../../schemas/nominations/freeze.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
 

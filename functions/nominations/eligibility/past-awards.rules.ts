@@ -1,6 +1,6 @@
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { PastAward } from "../../../schemas/registry.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 

@@ -1,7 +1,7 @@
 import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
-import type { Organisation, PastAward } from "../../../schemas/registry.ts";
-import type { Candidate, EarlierAwards } from "../../../schemas/session.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
+import type { Candidate, EarlierAwards } from "../../../schemas/votes/session.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {

@@ -1,4 +1,4 @@
-import type { NominationSummary, Nomination } from "../../../schemas/nomination.ts";
+import type { NominationSummary, Nomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";

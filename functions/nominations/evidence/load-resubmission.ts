@@ -1,5 +1,5 @@
-import type { DossierVersion } from "../../../schemas/dossier.ts";
-import type { NominationEvent } from "../../../schemas/event.ts";
+import type { DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { compareVersions, findReturnStageSeq, type Resubmission } from "./resubmission.rules.ts";
 

@@ -1,8 +1,8 @@
-import { type Slot, slotNames } from "../../../schemas/catalogue/slots.ts";
+import { type Slot, slotNames } from "../../../schemas/catalogue/documents/slots.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { AcceptedFile, DossierFile, DossierVersion } from "../../../schemas/dossier.ts";
-import type { NominationEvent } from "../../../schemas/event.ts";
-import type { ReturnReason } from "../../../schemas/nomination.ts";
+import type { AcceptedFile, DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { ReturnReason } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { filesOfVersion } from "../files/file-order.rules.ts";
 

@@ -1,4 +1,4 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { StageDots } from "../../platform/components/stage-track.tsx";
 
 type Props = {

@@ -1,6 +1,6 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { ScoreSheet } from "../../../schemas/scores.ts";
+import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";

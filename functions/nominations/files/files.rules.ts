@@ -1,6 +1,6 @@
-import { isSlot, type Slot } from "../../../schemas/catalogue/slots.ts";
-import type { AcceptedFile, DossierFile } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import { isSlot, type Slot } from "../../../schemas/catalogue/documents/slots.ts";
+import type { AcceptedFile, DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
 import { insertIntoSlot, movePage } from "./pages.rules.ts";
 

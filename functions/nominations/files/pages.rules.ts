@@ -1,11 +1,11 @@
-import type { Slot } from "../../../schemas/catalogue/slots.ts";
+import type { Slot } from "../../../schemas/catalogue/documents/slots.ts";
 import {
   type AcceptedFile,
   type DossierFile,
   maxFilesPerDocument,
   maxFilesPerDossier,
   maxEvidenceFiles,
-} from "../../../schemas/dossier.ts";
+} from "../../../schemas/files/dossier.ts";
 import { currentFiles } from "./file-order.rules.ts";
 
 /** Returns the maximum number of files in a document slot. */

@@ -1,11 +1,11 @@
-import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
+import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import { Altered, NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { hashDossier } from "../routing/submission.rules.ts";
 import type { SubmissionReference } from "../../../schemas/submissions/submission-reference.ts";
 import { hashSubmission, type SubmissionPart } from "../dossier/province-submission.rules.ts";
-import { type FileOpener, fileReply } from "../../platform/file-reply.ts";
+import { type FileOpener, fileReply } from "../../platform/http/file-reply.ts";
 
 /**
  * Redirects to a file of a submitted dossier version, after verifying the version's hash. Throws

@@ -2,8 +2,8 @@ import {
   maxFilesPerDocument,
   maxFilesPerDossier,
   maxEvidenceFiles,
-} from "../../../schemas/dossier.ts";
-import type { FileRefusalReason } from "../../../schemas/inspection.ts";
+} from "../../../schemas/files/dossier.ts";
+import type { FileRefusalReason } from "../../../schemas/files/inspection.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 

@@ -1,8 +1,8 @@
-import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
-import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/slots.ts";
+import type { DocumentConfirmation } from "../../../schemas/files/dossier.ts";
+import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";

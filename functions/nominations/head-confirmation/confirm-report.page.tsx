@@ -1,6 +1,6 @@
-import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/slots.ts";
+import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
-import { Button } from "../../platform/components/button.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";

@@ -1,4 +1,4 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";

@@ -1,6 +1,6 @@
-import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { asOf } from "../../../schemas/rules/former-facts.rules.ts";
+import type { DocumentConfirmation } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";

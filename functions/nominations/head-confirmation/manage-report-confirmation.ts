@@ -1,7 +1,7 @@
-import { generatedSlots } from "../../../schemas/catalogue/slots.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import { generatedSlots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

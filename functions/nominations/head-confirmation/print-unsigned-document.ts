@@ -1,5 +1,5 @@
-import type { GeneratedSlot } from "../../../schemas/catalogue/slots.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { GeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { toFileSlug } from "../../platform/pure/file-name.ts";
 import { pdfReply, seeOther, type Reply } from "../../platform/reply.ts";

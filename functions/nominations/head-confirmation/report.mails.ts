@@ -1,4 +1,4 @@
-import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import {
   awardName,
   nominationFactsBlock,

@@ -1,7 +1,7 @@
-import type { GeneratedSlot } from "../../../schemas/catalogue/slots.ts";
-import type { AcceptedFile, DocumentConfirmation } from "../../../schemas/dossier.ts";
-import type { Actor } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { GeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
+import type { AcceptedFile, DocumentConfirmation } from "../../../schemas/files/dossier.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import { addCheckedFile } from "../files/files.rules.ts";

@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";

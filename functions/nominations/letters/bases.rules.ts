@@ -1,6 +1,6 @@
-import { citationRoles, type Regulation } from "../../../schemas/catalogue/regulations.ts";
+import { citationRoles, type Regulation } from "../../../schemas/catalogue/votes/regulations.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { formatOfficialDate, isInForce } from "../../../schemas/values/dates.ts";
 import type { SubmissionCitation } from "../../../schemas/submissions/submission-reference.ts";
 import { catalogueRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";

@@ -1,8 +1,8 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Nominee } from "../../../schemas/nomination.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { SeasonKind } from "../../../schemas/registry.ts";
+import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { awardNameOn, listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 
 type Grant = Pick<Decision, "award" | "year"> &

@@ -1,10 +1,14 @@
-import { submissionLetterTemplates } from "../../../schemas/catalogue/letter-templates.ts";
-import { getReportOutline } from "../../../schemas/catalogue/outlines.ts";
-import { type GeneratedSlot, generatedSlots, slots } from "../../../schemas/catalogue/slots.ts";
-import type { AcceptedFile, DossierFile } from "../../../schemas/dossier.ts";
-import type { Actor, NominationEvent } from "../../../schemas/event.ts";
+import { submissionLetterTemplates } from "../../../schemas/catalogue/documents/letter-templates.ts";
+import { getReportOutline } from "../../../schemas/catalogue/documents/outlines.ts";
+import {
+  type GeneratedSlot,
+  generatedSlots,
+  slots,
+} from "../../../schemas/catalogue/documents/slots.ts";
+import type { AcceptedFile, DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Actor, NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { LetterDocument, LetterSection } from "../../../schemas/documents/letter-document.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import {

@@ -1,4 +1,4 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { pendingHeadName } from "../dossier/checklist.rules.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";

@@ -1,11 +1,11 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { submissionLetterTemplates } from "../../../schemas/catalogue/letter-templates.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
-import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
+import { submissionLetterTemplates } from "../../../schemas/catalogue/documents/letter-templates.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { DocumentConfirmation } from "../../../schemas/files/dossier.ts";
 import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, formatOfficialDateTime } from "../../../schemas/values/dates.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
 import { standardLegalBases } from "./bases.rules.ts";

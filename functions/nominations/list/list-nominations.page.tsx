@@ -1,9 +1,9 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";

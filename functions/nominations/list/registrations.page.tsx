@@ -1,6 +1,6 @@
-import type { CampaignYear } from "../../../schemas/pledge.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";

@@ -1,13 +1,18 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { Nominee } from "../../../schemas/nomination.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { ListedPerson } from "../../../schemas/people-list.ts";
-import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry.ts";
+import type { ListedPerson } from "../../../schemas/nominations/people-list.ts";
+import type {
+  Campaign,
+  Organisation,
+  PastAward,
+  Season,
+} from "../../../schemas/registry/registry.ts";
 import {
   normalisePersonName,
   normaliseUnitForMatch,
 } from "../../../schemas/values/normalise-text.ts";
-import { inferNamesake } from "../../../schemas/rules/namesakes.rules.ts";
+import { inferNamesake } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { DetailError } from "../report-content/details.rules.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
 import { isMeritTooLong } from "../report-content/merit.rules.ts";

@@ -1,4 +1,4 @@
-import type { ListedPerson } from "../../../schemas/people-list.ts";
+import type { ListedPerson } from "../../../schemas/nominations/people-list.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

@@ -1,4 +1,4 @@
-import { maxMeritChars } from "../../../schemas/merit.ts";
+import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import { formatDetailError } from "../report-content/describe.messages.ts";

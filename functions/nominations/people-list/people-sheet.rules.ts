@@ -1,4 +1,4 @@
-import type { ListedPerson } from "../../../schemas/people-list.ts";
+import type { ListedPerson } from "../../../schemas/nominations/people-list.ts";
 import type { SheetDataRow, TableSpec } from "../../platform/pure/tables/rows-by-header.ts";
 import { parseDetailsForm } from "../report-content/details.rules.ts";
 import { normaliseMerit, withMerit } from "../report-content/merit.rules.ts";

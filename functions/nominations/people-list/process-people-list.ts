@@ -1,6 +1,6 @@
-import type { NominationSummary } from "../../../schemas/nomination.ts";
-import type { ListedPerson, PeopleList } from "../../../schemas/people-list.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { NominationSummary } from "../../../schemas/nominations/nomination.ts";
+import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";

@@ -1,9 +1,9 @@
 import { getAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { TableNote } from "../../../schemas/documents/table.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button, ButtonLink } from "../../platform/components/button.tsx";
-import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/field.tsx";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
+import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
@@ -11,7 +11,7 @@ import {
   describeRefusal,
   SpreadsheetField,
   TableNotes,
-} from "../../platform/components/spreadsheet.tsx";
+} from "../../platform/components/documents/spreadsheet.tsx";
 import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";

@@ -1,5 +1,5 @@
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
@@ -8,7 +8,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
-import { readUploadedTable } from "../../platform/uploaded-table.ts";
+import { readUploadedTable } from "../../platform/http/uploaded-table.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { peopleSheetText } from "./people-list.messages.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";

@@ -1,10 +1,13 @@
-import { maxFilesPerDocument } from "../../../schemas/dossier.ts";
+import { maxFilesPerDocument } from "../../../schemas/files/dossier.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
-import { Button, ButtonLink } from "../../platform/components/button.tsx";
-import { ErrorSummary, type FieldError } from "../../platform/components/field.tsx";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
+import { ErrorSummary, type FieldError } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type PresignedUploadForm, UploadForm } from "../../platform/components/upload-form.tsx";
+import {
+  type PresignedUploadForm,
+  UploadForm,
+} from "../../platform/components/forms/upload-form.tsx";
 import { Form, FormFields } from "../../platform/forms/form.page.tsx";
 import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";

@@ -1,8 +1,8 @@
 import type { UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { Button } from "../../platform/components/button.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { PageLinks } from "../../platform/components/page-links.tsx";

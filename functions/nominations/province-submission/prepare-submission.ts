@@ -1,10 +1,10 @@
 import type { SubmissionDocument } from "../../../schemas/documents/submission-document.ts";
-import type { Actor } from "../../../schemas/event.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
 import {
   lacksSubmission,
   type UnsubmittedNomination,
 } from "../../../schemas/submissions/unsubmitted.ts";
-import type { Organisation, Seat, Season } from "../../../schemas/registry.ts";
+import type { Organisation, Seat, Season } from "../../../schemas/registry/registry.ts";
 import {
   maxSubmissionEntries,
   type ProvinceSubmission,

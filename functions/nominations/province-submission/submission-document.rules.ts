@@ -1,7 +1,7 @@
-import { signingCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
+import { signingCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { SubmissionDocument } from "../../../schemas/documents/submission-document.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import type { SubmissionCitation } from "../../../schemas/submissions/submission-reference.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";

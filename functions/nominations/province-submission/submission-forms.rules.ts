@@ -11,7 +11,7 @@ import { defineForm } from "../../platform/forms/form.rules.ts";
 import { submissionCode } from "../dossier/province-submission.rules.ts";
 import { submissionMessages } from "./submission.messages.ts";
 import { findUnprintableTexts } from "../../../schemas/values/printable.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 /** The form from which a submission is drawn for some of the `awaiting` nominations. */
 export const prepareForm = (

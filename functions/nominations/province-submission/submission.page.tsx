@@ -1,9 +1,9 @@
-import type { DossierFile } from "../../../schemas/dossier.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
-import { FileList, FileRow } from "../../platform/components/file-list.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";

@@ -1,6 +1,6 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
@@ -11,7 +11,7 @@ import { officeMessages } from "../consultation/offices.messages.ts";
 import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { officeAnswerForm } from "./ask-forms.rules.ts";
-import { TooLateNotice } from "../../platform/components/kept-input.tsx";
+import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {

@@ -1,5 +1,5 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
@@ -10,7 +10,7 @@ import { questionMessages } from "../consultation/questions.messages.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { unitAnswerForm } from "./ask-forms.rules.ts";
-import { TooLateNotice } from "../../platform/components/kept-input.tsx";
+import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 
 type Props = {
   readonly pageContext: PageContext;

@@ -1,6 +1,6 @@
 import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";

@@ -1,8 +1,8 @@
 import { waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
 import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
-import type { NewLink } from "../../../schemas/link.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { NewLink } from "../../../schemas/auth/link.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { addSeconds, endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";

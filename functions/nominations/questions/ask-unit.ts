@@ -1,5 +1,5 @@
-import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";

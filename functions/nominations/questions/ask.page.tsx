@@ -1,5 +1,5 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";

@@ -1,4 +1,4 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";

@@ -1,9 +1,9 @@
 import { maxReminders, waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { type QuestionDeps, buildUnitQuestionMails } from "./ask-unit.ts";
 import { buildOfficeQuestionMail } from "./ask-office.ts";

@@ -1,4 +1,4 @@
-import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

@@ -1,8 +1,8 @@
-import type { Actor } from "../../../schemas/event.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Person, PersonRole } from "../../../schemas/registry.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";

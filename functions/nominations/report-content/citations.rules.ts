@@ -1,4 +1,4 @@
-import { regulations, type Regulation } from "../../../schemas/catalogue/regulations.ts";
+import { regulations, type Regulation } from "../../../schemas/catalogue/votes/regulations.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 

@@ -1,5 +1,5 @@
-import type { Actor } from "../../../schemas/event.ts";
-import { type Nomination, NominationDetails } from "../../../schemas/nomination.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import { type Nomination, NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import { type Instant, Line, Prose } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import {

@@ -1,5 +1,5 @@
-import type { ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
-import type { Nomination, NominationDetails } from "../../../schemas/nomination.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
+import type { Nomination, NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { findDoubtfulCitations, type DoubtfulCitation } from "./citations.rules.ts";
 import { findDoubtfulFigures, type DoubtfulFigure } from "./figures.rules.ts";

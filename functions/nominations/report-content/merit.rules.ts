@@ -1,4 +1,4 @@
-import { maxMeritChars } from "../../../schemas/merit.ts";
+import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import { isPrintable } from "../../../schemas/values/printable.ts";
 

@@ -1,6 +1,6 @@
-import type { ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
-import type { NominationDetails } from "../../../schemas/nomination.ts";
-import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
+import type { NominationDetails } from "../../../schemas/nominations/nomination.ts";
+import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";

@@ -1,8 +1,11 @@
-import type { ReportOutline, OutlineQuestion } from "../../../schemas/catalogue/outline-parts.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type {
+  ReportOutline,
+  OutlineQuestion,
+} from "../../../schemas/catalogue/documents/outline-parts.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { type Bilingual, Prose } from "../../../schemas/primitives.ts";
-import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
-import { isSameNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
+import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatFigure, normaliseNumberInput } from "../../platform/pure/number-input.ts";
 import type { ReportPart } from "./parts.rules.ts";
 import {

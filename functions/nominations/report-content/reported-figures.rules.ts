@@ -1,12 +1,15 @@
 import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
-import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
-import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
+import type {
+  OutlineFigure,
+  ReportOutline,
+} from "../../../schemas/catalogue/documents/outline-parts.ts";
+import { voteRules } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { WorkerCounts } from "../../../schemas/session.ts";
+import type { WorkerCounts } from "../../../schemas/votes/session.ts";
 import type {
   ReportFigureInput,
   AchievementReportInput,
-} from "../../../schemas/achievement-report.ts";
+} from "../../../schemas/nominations/achievement-report.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import {
   type AmbiguousNumber,

@@ -1,4 +1,4 @@
-import type { DossierVersion } from "../../../schemas/dossier.ts";
+import type { DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 

@@ -1,6 +1,6 @@
-import type { DossierFile } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { FactName, type AssistedWriting } from "../../../schemas/assisted-writing.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { FactName, type AssistedWriting } from "../../../schemas/nominations/assisted-writing.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
 /**

@@ -1,8 +1,8 @@
-import type { DossierVersion } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { asOf } from "../../../schemas/rules/former-facts.rules.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

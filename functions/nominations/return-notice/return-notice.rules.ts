@@ -1,12 +1,12 @@
-import { returnNoticeTemplates } from "../../../schemas/catalogue/letter-templates.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
+import { returnNoticeTemplates } from "../../../schemas/catalogue/documents/letter-templates.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { revisionWorkingDays, getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { DossierVersion } from "../../../schemas/dossier.ts";
+import type { DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
-import type { Nomination, ReturnReason } from "../../../schemas/nomination.ts";
+import type { Nomination, ReturnReason } from "../../../schemas/nominations/nomination.ts";
 import type { DocumentMode } from "../../../schemas/documents/document.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { formatOfficialDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { formatGrantPhrase } from "../letters/grant.rules.ts";

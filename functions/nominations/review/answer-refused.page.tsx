@@ -1,4 +1,4 @@
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { pendingReviewsUrl } from "../waiting/waiting.rules.ts";

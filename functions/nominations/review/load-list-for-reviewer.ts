@@ -1,8 +1,8 @@
-import type { Link } from "../../../schemas/link.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { PeopleList } from "../../../schemas/people-list.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { PeopleList } from "../../../schemas/nominations/people-list.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { nominationIdForRow } from "../dossier/people-list.rules.ts";

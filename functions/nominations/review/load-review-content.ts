@@ -1,4 +1,4 @@
-import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
+import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { extractConsultations } from "../consultation/offices.rules.ts";

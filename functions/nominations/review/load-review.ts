@@ -1,6 +1,6 @@
-import type { Link } from "../../../schemas/link.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { DeadLinkReason, LinkDeps } from "../../auth/resolve-link.ts";

@@ -1,6 +1,6 @@
 import * as providers from "../../adapters/providers.ts";
-import { fileOpenerFor } from "../../platform/file-reply.ts";
-import { frameable } from "../../platform/framing.ts";
+import { fileOpenerFor } from "../../platform/http/file-reply.ts";
+import { frameable } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";

@@ -7,7 +7,7 @@ import { sumScoreColumn, withGivenPoints } from "../scoring/scores.rules.ts";
 import { outdatedLinkReason } from "../waiting/waiting.rules.ts";
 import type { ReviewContext } from "./load-review.ts";
 import { type ReviewAnswer, toStageOutcome } from "./review.rules.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
 /**

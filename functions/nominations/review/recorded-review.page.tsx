@@ -1,7 +1,7 @@
-import { slots } from "../../../schemas/catalogue/slots.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { StageOutcome } from "../../../schemas/nomination.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import type { StageOutcome } from "../../../schemas/nominations/nomination.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
@@ -12,7 +12,7 @@ import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
 import type { RecordedReview } from "./review-content.rules.ts";
 import { nextStageTitle } from "./review.rules.ts";
 import { reviewMessages } from "../dossier-view/review.messages.ts";
-import { TypedTexts } from "../../platform/components/kept-input.tsx";
+import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 
 type Props = {
   readonly pageContext: PageContext;

@@ -1,4 +1,4 @@
-import { ChoiceButton } from "../../platform/components/button.tsx";
+import { ChoiceButton } from "../../platform/components/forms/button.tsx";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";

@@ -1,10 +1,10 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
-import type { Nomination, StageOutcome } from "../../../schemas/nomination.ts";
-import type { Pledge } from "../../../schemas/pledge.ts";
+import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Nomination, StageOutcome } from "../../../schemas/nominations/nomination.ts";
+import type { Pledge } from "../../../schemas/registry/pledge.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { PastAward } from "../../../schemas/registry.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { OfficeConsultation } from "../consultation/offices.rules.ts";
 import type { Doubt } from "../report-content/doubts.rules.ts";
 import type { AnsweredObjection } from "../consultation/objections.rules.ts";

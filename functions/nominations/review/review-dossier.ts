@@ -1,6 +1,6 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
-import { htmlReplyWithFrames } from "../../platform/framing.ts";
+import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";

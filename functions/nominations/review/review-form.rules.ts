@@ -1,8 +1,8 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { type Language, Prose } from "../../../schemas/primitives.ts";
-import type { ScoreLine } from "../../../schemas/scores.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import type { ScoreLine } from "../../../schemas/nominations/scores.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type Fields, type FormState } from "../../platform/forms/form.rules.ts";

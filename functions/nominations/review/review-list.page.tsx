@@ -1,11 +1,11 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import { Button, ButtonLink } from "../../platform/components/button.tsx";
-import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
+import { CheckboxGroup } from "../../platform/components/forms/choices.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { Beside } from "../../platform/components/viewer.tsx";
+import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";

@@ -1,8 +1,8 @@
-import type { Link } from "../../../schemas/link.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import * as providers from "../../adapters/providers.ts";
-import { htmlReplyWithFrames } from "../../platform/framing.ts";
+import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";

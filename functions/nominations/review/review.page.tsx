@@ -6,7 +6,7 @@ import { Fold } from "../../platform/components/fold.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { Beside } from "../../platform/components/viewer.tsx";
+import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";

@@ -1,10 +1,14 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { type Slot, slotNames, slots } from "../../../schemas/catalogue/slots.ts";
+import { type Slot, slotNames, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { type StageName, getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { NewEvent } from "../../../schemas/event.ts";
-import type { Nomination, ReturnReason, StageOutcome } from "../../../schemas/nomination.ts";
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
+import type {
+  Nomination,
+  ReturnReason,
+  StageOutcome,
+} from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { AwardedPoints } from "../../../schemas/scores.ts";
+import type { AwardedPoints } from "../../../schemas/nominations/scores.ts";
 import { reviewMessages } from "../dossier-view/review.messages.ts";
 
 /** A reviewer's validated answer: approve, return or reject. */

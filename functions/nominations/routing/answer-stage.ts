@@ -1,7 +1,7 @@
-import type { Actor, NewEvent } from "../../../schemas/event.ts";
-import type { Nomination, StageOutcome } from "../../../schemas/nomination.ts";
+import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination, StageOutcome } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";

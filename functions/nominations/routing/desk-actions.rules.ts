@@ -1,5 +1,5 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { ListedNomination, Nomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { SessionScope } from "../waiting/waiting.rules.ts";
 
 /**

@@ -1,12 +1,12 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Seat } from "../../../schemas/registry.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
+import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 
 /** The seat that holds a nomination and its due date, plus the cluster for a cluster vote. */
 type HolderAssignment = {

@@ -1,10 +1,10 @@
 import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
-import type { Actor, NewEvent } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Seat } from "../../../schemas/registry.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 
 /** Computes the nomination, stage and event that result from reassigning a review to `seat`. */
 export const applyReassignment = (

@@ -1,8 +1,8 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { NominationEvent } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Person, PersonRole } from "../../../schemas/registry.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import { normalisePersonForSearch } from "../../../schemas/values/normalise-text.ts";
 

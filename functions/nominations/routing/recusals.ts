@@ -1,6 +1,6 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { conflictedOrganisationIds, isRecused } from "./recusal.rules.ts";

@@ -1,6 +1,6 @@
-import type { Link } from "../../../schemas/link.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Seat } from "../../../schemas/registry.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import {
   type ResolvedLink,
   resolveLink,

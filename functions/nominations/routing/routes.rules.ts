@@ -1,12 +1,12 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination, PlannedStage } from "../../../schemas/nomination.ts";
+import type { Nomination, PlannedStage } from "../../../schemas/nominations/nomination.ts";
 import type {
   Organisation,
   OrganisationKind,
   Season,
   SeasonKind,
-} from "../../../schemas/registry.ts";
+} from "../../../schemas/registry/registry.ts";
 import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
 
 export type StageRouteInput = {

@@ -1,9 +1,9 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { AcceptedFile, DossierFile, DossierVersion } from "../../../schemas/dossier.ts";
-import type { Actor } from "../../../schemas/event.ts";
-import type { Nomination, PlannedStage } from "../../../schemas/nomination.ts";
+import type { AcceptedFile, DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Nomination, PlannedStage } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Seat } from "../../../schemas/registry.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
 import { currentFiles } from "../files/file-order.rules.ts";

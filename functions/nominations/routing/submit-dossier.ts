@@ -1,8 +1,8 @@
-import type { DossierVersion } from "../../../schemas/dossier.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { NominationSummary, Nomination } from "../../../schemas/nomination.ts";
+import type { DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { NominationSummary, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { reportFailure } from "../../platform/report-failure.ts";

@@ -1,18 +1,18 @@
-import type { AcceptedFile } from "../../../schemas/dossier.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { ScoreSheet } from "../../../schemas/scores.ts";
-import { Button } from "../../platform/components/button.tsx";
+import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { Beside } from "../../platform/components/viewer.tsx";
+import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { Form, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { PointsFields, ScoreTable } from "../dossier-view/scores.page.tsx";
 import { scoreMessages } from "../scoring/scores.messages.ts";
 import { AchievementsFold, DocumentFolds } from "../dossier-view/dossier-reading.page.tsx";
-import { TooLateNotice } from "../../platform/components/kept-input.tsx";
+import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {

@@ -1,7 +1,7 @@
-import type { Link } from "../../../schemas/link.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
-import { htmlReplyWithFrames } from "../../platform/framing.ts";
+import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
@@ -13,7 +13,7 @@ import { currentFiles } from "../files/file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
 import { crossCheckForm, toGivenPoints } from "../scoring/points-form.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "../scoring/scores.rules.ts";
-import type { ScoreSheet } from "../../../schemas/scores.ts";
+import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 
 type LinkRequest = Pick<PageRequest, "form" | "pageContext" | "method"> & {
   readonly token: string;

@@ -1,7 +1,7 @@
-import type { AcceptedFile } from "../../../schemas/dossier.ts";
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import * as providers from "../../adapters/providers.ts";
-import { fileOpenerFor } from "../../platform/file-reply.ts";
-import { frameable } from "../../platform/framing.ts";
+import { fileOpenerFor } from "../../platform/http/file-reply.ts";
+import { frameable } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";

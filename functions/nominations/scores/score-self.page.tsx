@@ -1,7 +1,7 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { ScoringScale } from "../../../schemas/scale.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";

@@ -1,6 +1,6 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { ScoringScale } from "../../../schemas/scale.ts";
-import type { ScoreSheet } from "../../../schemas/scores.ts";
+import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
+import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type Fields } from "../../platform/forms/form.rules.ts";
 import { scoreMessages } from "../scoring/scores.messages.ts";

@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { AwardedPoints, ScoreLine } from "../../../schemas/scores.ts";
+import type { AwardedPoints, ScoreLine } from "../../../schemas/nominations/scores.ts";
 import type { FieldDefinition, FieldTexts } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type Fields } from "../../platform/forms/form.rules.ts";

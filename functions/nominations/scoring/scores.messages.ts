@@ -1,4 +1,4 @@
-import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
+import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import type { ScoreError } from "./scores.rules.ts";

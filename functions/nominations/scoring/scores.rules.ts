@@ -1,12 +1,12 @@
-import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
+import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import { type Instant, Prose } from "../../../schemas/primitives.ts";
-import type { Criterion, ScoringScale } from "../../../schemas/scale.ts";
+import type { Criterion, ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type {
   AwardedPoints,
   SelfAssessment,
   ScoreLine,
   ScoreSheet,
-} from "../../../schemas/scores.ts";
+} from "../../../schemas/nominations/scores.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { type NumberField, parseNumber } from "../../platform/pure/number-input.ts";
 

@@ -1,12 +1,12 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
+import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { ScoringScale } from "../../../schemas/scale.ts";
-import type { ScoreSheet } from "../../../schemas/scores.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
+import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
+import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { pickCrossChecker, sumScoreColumn } from "./scores.rules.ts";
 
 /**

@@ -1,4 +1,8 @@
-import type { NominationEnding, Nomination, StageOutcome } from "../../../schemas/nomination.ts";
+import type {
+  NominationEnding,
+  Nomination,
+  StageOutcome,
+} from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";

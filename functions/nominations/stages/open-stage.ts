@@ -1,6 +1,6 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

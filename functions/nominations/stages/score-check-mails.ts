@@ -1,7 +1,7 @@
 import { waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
-import type { NewLink } from "../../../schemas/link.ts";
-import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { NewLink } from "../../../schemas/auth/link.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { morningBeforeDue } from "../../../schemas/values/working-days.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

@@ -1,5 +1,5 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { NominationEnding } from "../../../schemas/nomination.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { NominationEnding } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";

@@ -1,9 +1,9 @@
 import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { NewEvent } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type {
   EscalateStageInput,
   EscalateStageOutput,

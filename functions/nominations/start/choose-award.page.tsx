@@ -1,5 +1,5 @@
 import { getAward, isAwardCode, type Award } from "../../../schemas/catalogue/awards.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";

@@ -1,5 +1,10 @@
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { Campaign, Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
+import type {
+  Campaign,
+  Organisation,
+  PersonRole,
+  Season,
+} from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import type { SignedInRequest } from "../../platform/page.ts";

@@ -1,7 +1,7 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { Nomination, Nominee } from "../../../schemas/nomination.ts";
+import type { Nomination, Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
+import type { Organisation, PersonRole, Season } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";

@@ -1,6 +1,6 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { NominationSummary, Nominee } from "../../../schemas/nomination.ts";
-import { inferNamesake, isSamePosition } from "../../../schemas/rules/namesakes.rules.ts";
+import type { NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
+import { inferNamesake, isSamePosition } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { isSameName } from "../../../schemas/values/normalise-text.ts";
 
 /** The value of `whichPerson` for the unit's first person of a name, who has no mark. */

@@ -1,6 +1,6 @@
-import type { Nominee } from "../../../schemas/nomination.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { firstOfName } from "./identify-nominee.rules.ts";

@@ -1,9 +1,9 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { isGeneratedSlot, slots } from "../../../schemas/catalogue/slots.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
+import { isGeneratedSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { SelectField } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { SelectField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";

@@ -1,11 +1,11 @@
 import { getAward, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
+import type { Organisation, PersonRole, Season } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import type { FieldError } from "../../platform/components/field.tsx";
+import type { FieldError } from "../../platform/components/forms/field.tsx";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";

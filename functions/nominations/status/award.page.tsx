@@ -1,10 +1,10 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
-import { Ceremony } from "../../platform/components/ceremony.tsx";
-import { CertificateMiniature } from "../../platform/components/certificate.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { Ceremony } from "../../platform/components/documents/ceremony.tsx";
+import { CertificateMiniature } from "../../platform/components/documents/certificate.tsx";
 import { issuedMessages } from "../../platform/messages/issued.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 

@@ -1,8 +1,8 @@
-import { isGeneratedSlot, slots } from "../../../schemas/catalogue/slots.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import { isGeneratedSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
 import {

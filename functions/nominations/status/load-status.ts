@@ -1,9 +1,9 @@
 import type { AmendmentSummary } from "../../../schemas/decision.ts";
-import type { DossierVersion } from "../../../schemas/dossier.ts";
-import type { NominationEvent } from "../../../schemas/event.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { type Language } from "../../../schemas/primitives.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";

@@ -1,4 +1,4 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";

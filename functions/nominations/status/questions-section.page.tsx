@@ -1,5 +1,5 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
 import { traceMessages } from "./trace.messages.ts";
 import { Notice } from "../../platform/components/notice.tsx";

@@ -1,8 +1,8 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
-import type { DossierVersion } from "../../../schemas/dossier.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { DossierVersion } from "../../../schemas/files/dossier.ts";
 import { Fold } from "../../platform/components/fold.tsx";
-import { FileList, FileRow } from "../../platform/components/file-list.tsx";
+import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
@@ -24,7 +24,7 @@ import type { NominationView } from "./status.rules.ts";
 import { FactConfirmationSection } from "./written-facts.page.tsx";
 import { SummaryCard } from "../evidence/summary-card.page.tsx";
 import { DossierTrack } from "./track.page.tsx";
-import { VerifyCard } from "../../platform/components/verify-card.tsx";
+import { VerifyCard } from "../../platform/components/documents/verify-card.tsx";
 import { AwardCeremony } from "./award.page.tsx";
 import { AlreadyRemindedNotice } from "../../work/stalls/reminded.page.tsx";
 

@@ -1,16 +1,16 @@
 import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { traceMessages } from "./trace.messages.ts";
 import { DueDate, TraceSection } from "./trace.page.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
+import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import {
   verifyPathForCitation,
   formatDecisionNumber,
-} from "../../../schemas/rules/decision-number.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { amendmentMessages, nominationMessages } from "../dossier/nomination.messages.ts";
 import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";

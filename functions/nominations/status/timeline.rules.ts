@@ -1,10 +1,10 @@
-import { isSlot, slots } from "../../../schemas/catalogue/slots.ts";
+import { isSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { isStage, getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { NominationEvent } from "../../../schemas/event.ts";
-import { FreezeKind, FreezeOutcome } from "../../../schemas/freeze.ts";
-import type { MailRecord } from "../../../schemas/mail.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import { FreezeKind, FreezeOutcome } from "../../../schemas/nominations/freeze.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import { FactName } from "../../../schemas/assisted-writing.ts";
+import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { parseOfficeVerdict } from "../consultation/offices.rules.ts";
 import { officeMessages } from "../consultation/offices.messages.ts";

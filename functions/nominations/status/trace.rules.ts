@@ -1,8 +1,8 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
-import type { Stall } from "../../../schemas/stage.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import type { Stall } from "../../../schemas/nominations/stage.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { traceMessages } from "./trace.messages.ts";

@@ -1,6 +1,6 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button, ButtonLink } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { type Task, TaskList } from "../../platform/components/task-list.tsx";
 import type { ConfirmableFact } from "../report-content/writing.rules.ts";
 import { writingMessages } from "../report-content/writing.messages.ts";

@@ -1,7 +1,7 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";

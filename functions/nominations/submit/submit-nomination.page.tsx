@@ -1,9 +1,9 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";

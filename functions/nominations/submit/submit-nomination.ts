@@ -1,5 +1,5 @@
-import { getReportOutline } from "../../../schemas/catalogue/outlines.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import { getReportOutline } from "../../../schemas/catalogue/documents/outlines.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

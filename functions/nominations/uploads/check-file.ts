@@ -1,5 +1,5 @@
 import type { Id } from "../../../schemas/primitives.ts";
-import { FileCheckResult, ReceivedFile } from "../../../schemas/received-file.ts";
+import { FileCheckResult, ReceivedFile } from "../../../schemas/files/received-file.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";

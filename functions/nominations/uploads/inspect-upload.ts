@@ -1,4 +1,4 @@
-import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/dossier.ts";
+import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { sanitiseFileName, fileNameForType } from "../../platform/pure/file-name.ts";
 import type { Deps } from "../../ports/deps.ts";

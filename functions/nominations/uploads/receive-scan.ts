@@ -1,7 +1,7 @@
 import { maxOpinionFiles, type OpinionScan } from "../../../schemas/ballots/opinion.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { FileCheckResult } from "../../../schemas/received-file.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import type { FileCheckResult } from "../../../schemas/files/received-file.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { DossierFileStore } from "../../ports/files.ts";
 import {

@@ -1,6 +1,6 @@
-import type { DossierFile } from "../../../schemas/dossier.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { FileCheckResult } from "../../../schemas/received-file.ts";
+import type { FileCheckResult } from "../../../schemas/files/received-file.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { addCheckedFile } from "../files/files.rules.ts";

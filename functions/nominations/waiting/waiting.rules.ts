@@ -1,10 +1,10 @@
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { QueuedReview } from "../../../schemas/work/queued-review.ts";
 import { Id, type Instant } from "../../../schemas/primitives.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
-import type { Link, LinkVoidReason } from "../../../schemas/link.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import type { Link, LinkVoidReason } from "../../../schemas/auth/link.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { submittedListId } from "../dossier/people-list.rules.ts";

@@ -1,6 +1,6 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Objection } from "../../../schemas/objection.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Objection } from "../../../schemas/nominations/objection.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { awardName, paragraph } from "../../nominations/dossier/nomination.mails.ts";

@@ -1,9 +1,9 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Objection } from "../../../schemas/objection.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { TooLateNotice } from "../../platform/components/kept-input.tsx";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Objection } from "../../../schemas/nominations/objection.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";

@@ -1,4 +1,4 @@
-import type { Objection } from "../../../schemas/objection.ts";
+import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { objectionDeadline } from "../../../schemas/rules/deadline.rules.ts";

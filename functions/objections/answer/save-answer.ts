@@ -1,5 +1,5 @@
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Person, PersonRole } from "../../../schemas/registry.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";

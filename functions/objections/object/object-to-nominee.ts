@@ -1,6 +1,6 @@
 import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
-import { withBrowserCookie } from "../../platform/browser-cookie.ts";
+import { withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { carryInput, withErrors } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";

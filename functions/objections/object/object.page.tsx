@@ -1,13 +1,13 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { SubmitScope, Button } from "../../platform/components/button.tsx";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { SubmitScope, Button } from "../../platform/components/forms/button.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { UnsavedInput } from "../../platform/components/unsaved-input.tsx";
+import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { objectionForm } from "./object.rules.ts";

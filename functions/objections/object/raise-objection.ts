@@ -1,4 +1,4 @@
-import type { ObjectionInput } from "../../../schemas/objection.ts";
+import type { ObjectionInput } from "../../../schemas/nominations/objection.ts";
 import { normaliseMailbox } from "../../platform/pure/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isPublished } from "../../nominations/consultation/objections.rules.ts";

@@ -1,5 +1,5 @@
-import { Button, ButtonLink } from "./button.tsx";
-import { CsrfField } from "./field.tsx";
+import { Button, ButtonLink } from "./forms/button.tsx";
+import { CsrfField } from "./forms/field.tsx";
 
 /** A link, a form that posts `fields` to `href`, or without `href` a note on who can act. */
 export type Action = {

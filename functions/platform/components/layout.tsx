@@ -4,7 +4,7 @@ import { assetPaths } from "../assets/paths.ts";
 import type { PageContext } from "../pure/page-context.ts";
 import { navigationItemsFor } from "../site/navigation.rules.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
-import { CsrfField } from "./field.tsx";
+import { CsrfField } from "./forms/field.tsx";
 import { HelpLine } from "./help-line.tsx";
 import { Icon } from "./state-tag.tsx";
 import { formMessages } from "../forms/form.messages.ts";

@@ -1,8 +1,8 @@
 import type { Child } from "hono/jsx";
 import { type Language, LocalDate } from "../../../schemas/primitives.ts";
 import { convertLegacyFont } from "../../../schemas/values/legacy-fonts.ts";
-import { SubmitScope } from "../components/button.tsx";
-import { CheckboxGroup, RadioGroup } from "../components/choices.tsx";
+import { SubmitScope } from "../components/forms/button.tsx";
+import { CheckboxGroup, RadioGroup } from "../components/forms/choices.tsx";
 import {
   CheckboxField,
   CsrfField,
@@ -10,7 +10,7 @@ import {
   SelectField,
   TextArea,
   TextField,
-} from "../components/field.tsx";
+} from "../components/forms/field.tsx";
 import { Notice } from "../components/notice.tsx";
 import { SummaryList } from "../components/summary-list.tsx";
 import { usePageContext } from "../components/use-page-context.ts";

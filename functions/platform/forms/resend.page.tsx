@@ -1,7 +1,7 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ResendForm, TypedTexts } from "../components/kept-input.tsx";
+import { ResendForm, TypedTexts } from "../components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../components/layout.tsx";
-import { SignInForm } from "../components/sign-in-form.tsx";
+import { SignInForm } from "../components/forms/sign-in-form.tsx";
 import { problemMessages } from "../messages/problems.messages.ts";
 import type { PageContext } from "../pure/page-context.ts";
 import { formMessages } from "./form.messages.ts";

@@ -1,4 +1,4 @@
-import type { MailRecord } from "../../../schemas/mail.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 

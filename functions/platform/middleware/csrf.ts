@@ -1,9 +1,9 @@
 import { Forbidden } from "../pure/errors.ts";
 import type { ParsedRequest } from "../request.ts";
 import { readSetting } from "../setting.ts";
-import { isValidCsrfToken } from "../authentication.ts";
+import { isValidCsrfToken } from "../http/authentication.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
-import { buildPageContext } from "../build-page-context.ts";
+import { buildPageContext } from "../http/build-page-context.ts";
 import { keepInput } from "../forms/kept-input.ts";
 import { ResendPage } from "../forms/resend.page.tsx";
 import { htmlReply } from "../reply.ts";

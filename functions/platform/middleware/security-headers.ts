@@ -1,6 +1,6 @@
 import type middy from "@middy/core";
 import httpSecurityHeaders from "@middy/http-security-headers";
-import type { HttpResponse } from "../http-response.ts";
+import type { HttpResponse } from "../http/http-response.ts";
 import type { Reply } from "../reply.ts";
 import { readSetting } from "../setting.ts";
 

@@ -4,9 +4,9 @@ import { ProblemPage } from "../problem.page.tsx";
 import { seeOther, htmlReply } from "../reply.ts";
 import type { ParsedRequest } from "../request.ts";
 import { readHelpLine } from "../setting.ts";
-import { loadViewer } from "../authentication.ts";
+import { loadViewer } from "../http/authentication.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
-import { buildPageContext } from "../build-page-context.ts";
+import { buildPageContext } from "../http/build-page-context.ts";
 import { keepInput } from "../forms/kept-input.ts";
 import { SessionEndedPage } from "../forms/resend.page.tsx";
 

@@ -1,5 +1,5 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { isSameName } from "../../../schemas/values/normalise-text.ts";
 import { mayBeSamePerson } from "./same-person.ts";
 

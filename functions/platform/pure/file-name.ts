@@ -1,4 +1,4 @@
-import type { FileType } from "../../../schemas/dossier.ts";
+import type { FileType } from "../../../schemas/files/dossier.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 
 const maxNameLength = 120;

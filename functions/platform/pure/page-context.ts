@@ -1,5 +1,5 @@
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import type { Person, PersonRole } from "../../../schemas/registry.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 
 /** The signed-in person and the seats that they hold today. */
 export type Viewer = { readonly person: Person; readonly seats: readonly PersonRole[] };

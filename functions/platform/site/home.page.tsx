@@ -1,10 +1,10 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button, ButtonLink } from "../components/button.tsx";
-import { TextField } from "../components/field.tsx";
+import { Button, ButtonLink } from "../components/forms/button.tsx";
+import { TextField } from "../components/forms/field.tsx";
 import { HelpLine } from "../components/help-line.tsx";
 import { Layout, PageHead } from "../components/layout.tsx";
 import { Notice } from "../components/notice.tsx";
-import { SignInForm } from "../components/sign-in-form.tsx";
+import { SignInForm } from "../components/forms/sign-in-form.tsx";
 import type { PageContext } from "../pure/page-context.ts";
 import { homeMessages } from "./home.messages.ts";
 

@@ -1,6 +1,6 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { assetContents } from "../assets/contents.ts";
-import { openRoute } from "../open-route.ts";
+import { openRoute } from "../http/open-route.ts";
 import { NotFound } from "../pure/errors.ts";
 import type { Reply } from "../reply.ts";
 import type { ParsedRequest } from "../request.ts";

@@ -1,5 +1,5 @@
 import { Language } from "../../../schemas/primitives.ts";
-import { openRoute } from "../open-route.ts";
+import { openRoute } from "../http/open-route.ts";
 import { sameSitePath } from "../pure/same-site-path.ts";
 import { languageCookie, seeOther, type Reply } from "../reply.ts";
 import type { ParsedRequest } from "../request.ts";

@@ -1,7 +1,7 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation, Person, RoleName } from "../../../schemas/registry.ts";
+import type { Organisation, Person, RoleName } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
+import { isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";

@@ -1,5 +1,5 @@
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import {

@@ -1,4 +1,4 @@
-import type { Cluster, Organisation } from "../../../schemas/registry.ts";
+import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
 import { idForName } from "../../../schemas/values/normalise-text.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";

@@ -1,4 +1,4 @@
-import type { Cluster } from "../../../schemas/registry.ts";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import { compareUnitNames } from "../../../schemas/values/name-order.ts";

@@ -1,6 +1,6 @@
-import type { Person, PersonRole } from "../../../schemas/registry.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
+import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -1,6 +1,6 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { buildRoleMail, paragraph } from "../people/role-email.mails.ts";
 import { summariseEntry } from "../units/earlier-award.rules.ts";

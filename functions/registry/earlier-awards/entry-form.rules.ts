@@ -1,6 +1,6 @@
 import { awardCodes, getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { Nominee } from "../../../schemas/nomination.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { decisionNumberPattern } from "../../nominations/eligibility/declared-awards.rules.ts";

@@ -1,11 +1,11 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { Button } from "../../platform/components/button.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";

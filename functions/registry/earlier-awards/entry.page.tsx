@@ -1,17 +1,20 @@
 import { listScanPages } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { describeFileRefusal } from "../../nominations/files/refusals.messages.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { Button, type ButtonKind } from "../../platform/components/button.tsx";
-import { FileList, FileRow } from "../../platform/components/file-list.tsx";
+import { Button, type ButtonKind } from "../../platform/components/forms/button.tsx";
+import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { type PresignedUploadForm, UploadForm } from "../../platform/components/upload-form.tsx";
+import {
+  type PresignedUploadForm,
+  UploadForm,
+} from "../../platform/components/forms/upload-form.tsx";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";

@@ -1,7 +1,7 @@
 import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
-import type { Organisation, PastAward, PersonRole } from "../../../schemas/registry.ts";
+import type { Organisation, PastAward, PersonRole } from "../../../schemas/registry/registry.ts";
 import {
   organisationLineage,
   selectNomineeAwards,

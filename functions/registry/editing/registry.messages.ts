@@ -1,5 +1,5 @@
-import type { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
-import type { OrganisationKind, RoleName, SeasonKind } from "../../../schemas/registry.ts";
+import type { decisionSigningCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
+import type { OrganisationKind, RoleName, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 type RegistryMessages = {

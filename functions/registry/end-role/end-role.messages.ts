@@ -1,5 +1,5 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 const { minVotersForSecrecy } = sessionRules;

@@ -1,7 +1,7 @@
-import type { Seat } from "../../../schemas/registry.ts";
-import { isVotingRole } from "../../../schemas/rules/voting-seats.rules.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
+import { isVotingRole } from "../../../schemas/rules/votes/voting-seats.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";

@@ -1,6 +1,6 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate, Language } from "../../../schemas/primitives.ts";
-import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
+import type { Person, PersonRole, RoleName } from "../../../schemas/registry/registry.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";

@@ -1,10 +1,10 @@
-import type { JoinRecord } from "../../../schemas/joining.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
-import { Button } from "../../platform/components/button.tsx";
+import type { JoinRecord } from "../../../schemas/registry/joining.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import type { UnitMatch } from "../../../schemas/rules/duplicate-unit.rules.ts";
+import type { UnitMatch } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";

@@ -1,5 +1,5 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Organisation, Person, PersonRole } from "../../../schemas/registry.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Organisation, Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { officerJoinedEmail, joinAnsweredEmail } from "../joining/joining.mails.ts";
 import { completeUnitJoin } from "../joining/complete-unit-join.ts";
 import type { PageRequest } from "../../platform/page.ts";

@@ -1,5 +1,5 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { SubmitScope, Button } from "../../platform/components/button.tsx";
+import { SubmitScope, Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";

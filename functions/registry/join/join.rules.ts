@@ -1,6 +1,6 @@
-import type { JoinRequest } from "../../../schemas/joining.ts";
+import type { JoinRequest } from "../../../schemas/registry/joining.ts";
 import { Line, type Language } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";

@@ -1,9 +1,9 @@
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import { withBrowserCookie } from "../../platform/browser-cookie.ts";
+import { withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";

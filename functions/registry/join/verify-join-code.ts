@@ -1,7 +1,7 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
-import type { JoinRequest } from "../../../schemas/joining.ts";
+import type { JoinRequest } from "../../../schemas/registry/joining.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import * as providers from "../../adapters/providers.ts";

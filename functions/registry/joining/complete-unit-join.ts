@@ -1,5 +1,5 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { dayBefore, toLocalDate } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import type { NominationUpdate } from "../../nominations/dossier/editing.rules.ts";

@@ -1,5 +1,5 @@
-import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,7 +1,7 @@
-import type { JoinRecord } from "../../../schemas/joining.ts";
-import type { Mail } from "../../../schemas/mail.ts";
+import type { JoinRecord } from "../../../schemas/registry/joining.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Organisation, Person } from "../../../schemas/registry.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";
 import { type MailBlock, renderMailBody } from "../../platform/mails/mail-body.ts";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";

@@ -1,8 +1,8 @@
 import type { LegalRowKind } from "../../../schemas/law/legal-register.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";

@@ -1,9 +1,9 @@
 import { getAward, type NomineeKind } from "../../../schemas/catalogue/awards.ts";
 import { grantorCodes, grantors } from "../../../schemas/catalogue/competences.ts";
-import { citationRoles } from "../../../schemas/catalogue/regulations.ts";
+import { citationRoles } from "../../../schemas/catalogue/votes/regulations.ts";
 import type { LegalRow, LegalRowKind, LegalRowOf } from "../../../schemas/law/legal-register.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { OrganisationKind } from "../../../schemas/registry.ts";
+import { OrganisationKind } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";

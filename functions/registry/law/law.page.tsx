@@ -1,11 +1,11 @@
 import { selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
 import type { LegalRegister, LegalRow, LegalRowKind } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";

@@ -1,6 +1,6 @@
-import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { LoadedRegistryCounts } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { deploymentStep } from "../../platform/deployment-step.ts";

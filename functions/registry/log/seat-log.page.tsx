@@ -1,13 +1,13 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { RoleName } from "../../../schemas/registry.ts";
-import type { SeatEvent, SeatLogHead } from "../../../schemas/seat-change.ts";
+import { RoleName } from "../../../schemas/registry/registry.ts";
+import type { SeatEvent, SeatLogHead } from "../../../schemas/registry/seat-change.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Timeline } from "../../platform/components/timeline.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
-import { seatsInLog } from "../../../schemas/rules/seat-log.rules.ts";
+import { seatsInLog } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";

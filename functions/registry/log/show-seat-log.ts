@@ -1,11 +1,11 @@
-import type { SeatEvent } from "../../../schemas/seat-change.ts";
+import type { SeatEvent } from "../../../schemas/registry/seat-change.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { seatsInLog } from "../../../schemas/rules/seat-log.rules.ts";
+import { seatsInLog } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { SeatLogPage } from "./seat-log.page.tsx";
 
 const eventsPerPage = 200;

@@ -1,4 +1,4 @@
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
@@ -8,7 +8,7 @@ import { IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/merger.rules.ts";
+import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/registry/merger.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { proposeChange } from "../proposals/propose-change.ts";
 import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";

@@ -1,12 +1,12 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
-import type { Session, SessionSummary } from "../../../schemas/session.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { planSeatMoves } from "../units/mergers.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 
 type MergeEffectsDeps = Pick<Deps, "clock" | "registry" | "reportSums" | "sessions">;
 

@@ -1,5 +1,5 @@
-import type { Organisation } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

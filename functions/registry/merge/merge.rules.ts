@@ -1,5 +1,5 @@
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { normaliseForSearch, slugify } from "../../../schemas/values/normalise-text.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";

@@ -1,5 +1,5 @@
-import type { Organisation } from "../../../schemas/registry.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";

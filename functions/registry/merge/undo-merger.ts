@@ -7,7 +7,7 @@ import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/merger.rules.ts";
+import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/registry/merger.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { proposeChange } from "../proposals/propose-change.ts";
 import { undoMergerForm } from "./merge.rules.ts";

@@ -1,11 +1,11 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import {
   type DuplicateUnit,
   isRegistrationNumber,
-} from "../../../schemas/rules/duplicate-unit.rules.ts";
+} from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";

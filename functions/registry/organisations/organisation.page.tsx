@@ -1,9 +1,9 @@
-import type { Organisation, Person, PersonRole } from "../../../schemas/registry.ts";
-import type { DuplicateUnit } from "../../../schemas/rules/duplicate-unit.rules.ts";
+import type { Organisation, Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import type { DuplicateUnit } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";

@@ -1,9 +1,9 @@
-import type { JoinRecord } from "../../../schemas/joining.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import type { JoinRecord } from "../../../schemas/registry/joining.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { SelectField, TextField } from "../../platform/components/field.tsx";
-import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { SelectField, TextField } from "../../platform/components/forms/field.tsx";
+import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

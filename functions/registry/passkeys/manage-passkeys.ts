@@ -1,5 +1,5 @@
-import type { Passkey } from "../../../schemas/passkey.ts";
-import type { Person, RoleName } from "../../../schemas/registry.ts";
+import type { Passkey } from "../../../schemas/auth/passkey.ts";
+import type { Person, RoleName } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -14,7 +14,7 @@ import {
   passkeyAddedMail,
   passkeysRemovedMail,
 } from "../people/passkey.mails.ts";
-import { isDecidingRole } from "../../../schemas/rules/seat-log.rules.ts";
+import { isDecidingRole } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { addPasskeyForm, lostPasskeysForm } from "./passkeys.rules.ts";
 import { PasskeysPage } from "./passkeys.page.tsx";

@@ -1,16 +1,16 @@
 import { standInMessages } from "../seats/stand-in.messages.ts";
-import type { Passkey } from "../../../schemas/passkey.ts";
-import { Button } from "../../platform/components/button.tsx";
+import type { Passkey } from "../../../schemas/auth/passkey.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
   passkeyFormAttributes,
   PasskeyRejectedNotice,
-} from "../../platform/components/passkey-fields.tsx";
+} from "../../platform/components/forms/passkey-fields.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { CsrfField } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { ownPasskeysMessages } from "./passkeys.messages.ts";

@@ -1,4 +1,4 @@
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { inviteAtNewAddress } from "../../votes/seats/invite-at-new-address.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,4 +1,4 @@
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /**

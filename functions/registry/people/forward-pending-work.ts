@@ -1,8 +1,8 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import { buildSignatureRequestEmails } from "../../decisions/signer/ask-signer.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { loadRecusedHolders } from "../../nominations/routing/recusals.ts";

@@ -1,5 +1,5 @@
-import type { Mail, MailKind } from "../../../schemas/mail.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { type MailBlock, renderMailBody } from "../../platform/mails/mail-body.ts";
 
 /**

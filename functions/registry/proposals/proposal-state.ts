@@ -1,9 +1,9 @@
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { leavesNoAdministrator } from "../seats/last-administrator.rules.ts";
 import { haveProposalDetailsChanged, isProposalLogEntry } from "./proposal-binding.rules.ts";
-import { findRegulationConflict } from "../../../schemas/rules/regulation-conflicts.rules.ts";
+import { findRegulationConflict } from "../../../schemas/rules/votes/regulation-conflicts.rules.ts";
 import type { ProposalState } from "./second-approval.rules.ts";
 import { loadProposalFacts } from "../../work/records/load-proposal.ts";
 import { hasSubjectGone } from "../second-approval/proposal-work.rules.ts";

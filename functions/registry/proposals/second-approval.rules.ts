@@ -1,8 +1,8 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import type { SeatEvent, SeatProposal } from "../../../schemas/seat-change.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import type { SeatEvent, SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 
 type Holder = { readonly person: Person; readonly role: PersonRole };

@@ -1,7 +1,7 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { Person, RoleName, Seat } from "../../../schemas/registry.ts";
+import type { Person, RoleName, Seat } from "../../../schemas/registry/registry.ts";
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
-import type { SeatEvent } from "../../../schemas/seat-change.ts";
+import type { SeatEvent } from "../../../schemas/registry/seat-change.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
@@ -11,7 +11,7 @@ import {
   selectSecondApprovers,
   type ProposalParties,
 } from "./second-approval.rules.ts";
-import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
+import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 
 const recentLogEntryCount = 200;
 

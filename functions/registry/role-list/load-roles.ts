@@ -1,6 +1,6 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { type Organisation, RoleName } from "../../../schemas/registry.ts";
+import { type Organisation, RoleName } from "../../../schemas/registry/registry.ts";
 import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 import { comparePersonNames, compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";

@@ -1,8 +1,8 @@
-import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
-import { RoleName } from "../../../schemas/registry.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
+import { RoleName } from "../../../schemas/registry/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { SelectField, TextField } from "../../platform/components/field.tsx";
-import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { SelectField, TextField } from "../../platform/components/forms/field.tsx";
+import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

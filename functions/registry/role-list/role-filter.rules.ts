@@ -1,5 +1,5 @@
-import type { SigningCapacity } from "../../../schemas/catalogue/signing-capacities.ts";
-import { RoleName } from "../../../schemas/registry.ts";
+import type { SigningCapacity } from "../../../schemas/catalogue/documents/signing-capacities.ts";
+import { RoleName } from "../../../schemas/registry/registry.ts";
 import { matchesSearch, normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
 

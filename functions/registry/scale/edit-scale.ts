@@ -1,5 +1,5 @@
 import type { TableNote } from "../../../schemas/documents/table.ts";
-import type { Criterion, ScoringScale } from "../../../schemas/scale.ts";
+import type { Criterion, ScoringScale } from "../../../schemas/nominations/scale.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -8,7 +8,7 @@ import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { formatNotesQuery, parseNotesQuery } from "../../platform/pure/tables/table-notes.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
-import { readUploadedTable } from "../../platform/uploaded-table.ts";
+import { readUploadedTable } from "../../platform/http/uploaded-table.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

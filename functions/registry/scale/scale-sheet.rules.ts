@@ -1,6 +1,6 @@
-import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
+import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import { Line } from "../../../schemas/primitives.ts";
-import type { Criterion } from "../../../schemas/scale.ts";
+import type { Criterion } from "../../../schemas/nominations/scale.ts";
 import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import { idForName } from "../../../schemas/values/normalise-text.ts";
 import { isPrintable } from "../../../schemas/values/printable.ts";

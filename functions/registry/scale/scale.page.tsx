@@ -1,10 +1,10 @@
-import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
+import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import type { TableNote } from "../../../schemas/documents/table.ts";
-import type { Cluster } from "../../../schemas/registry.ts";
-import type { Criterion, ScoringScale } from "../../../schemas/scale.ts";
-import { Button, ButtonLink } from "../../platform/components/button.tsx";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
+import type { Criterion, ScoringScale } from "../../../schemas/nominations/scale.ts";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
@@ -12,7 +12,7 @@ import {
   describeRefusal,
   SpreadsheetField,
   TableNotes,
-} from "../../platform/components/spreadsheet.tsx";
+} from "../../platform/components/documents/spreadsheet.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";

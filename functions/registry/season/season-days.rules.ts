@@ -1,5 +1,5 @@
 import type { LocalDate, Language } from "../../../schemas/primitives.ts";
-import type { Campaign, Season } from "../../../schemas/registry.ts";
+import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { reasonField } from "../editing/reason-field.rules.ts";

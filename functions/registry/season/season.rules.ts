@@ -1,6 +1,6 @@
 import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate, Language } from "../../../schemas/primitives.ts";
-import { type Campaign, type Season, SeasonKind } from "../../../schemas/registry.ts";
+import { type Campaign, type Season, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { idForName, slugify } from "../../../schemas/values/normalise-text.ts";
 import { type FieldInput, defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";

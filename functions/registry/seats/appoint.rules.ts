@@ -1,5 +1,5 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { Organisation, RoleName } from "../../../schemas/registry.ts";
+import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";

@@ -1,6 +1,6 @@
-import type { Actor } from "../../../schemas/event.ts";
-import type { Person, RoleName } from "../../../schemas/registry.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Person, RoleName } from "../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";

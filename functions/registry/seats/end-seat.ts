@@ -1,6 +1,6 @@
-import type { Actor } from "../../../schemas/event.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { dayBefore, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";

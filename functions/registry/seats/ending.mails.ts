@@ -1,6 +1,6 @@
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { ProposalMailContext } from "./seat-changes.mails.ts";

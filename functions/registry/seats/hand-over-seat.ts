@@ -1,8 +1,8 @@
-import type { SigningCapacity } from "../../../schemas/catalogue/signing-capacities.ts";
-import type { Actor } from "../../../schemas/event.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { SigningCapacity } from "../../../schemas/catalogue/documents/signing-capacities.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { handOverSeatInSessions } from "../../votes/seats/hand-over-seats.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,6 +1,6 @@
-import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate, Language } from "../../../schemas/primitives.ts";
-import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
+import type { Person, PersonRole, RoleName } from "../../../schemas/registry/registry.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
 import { legacyFormReason } from "../../platform/pure/legacy-form-reason.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";

@@ -1,4 +1,9 @@
-import type { Organisation, Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
+import type {
+  Organisation,
+  Person,
+  PersonRole,
+  RoleName,
+} from "../../../schemas/registry/registry.ts";
 import { normalisePersonForSearch } from "../../../schemas/values/normalise-text.ts";
 import { isEditableOrganisation } from "../units/organisation.rules.ts";
 

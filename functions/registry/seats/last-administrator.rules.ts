@@ -1,5 +1,5 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 
 /** An administrator and their last day in the role. */

@@ -1,5 +1,5 @@
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Person, RoleName } from "../../../schemas/registry.ts";
+import type { Person, RoleName } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { forwardPendingWork } from "../people/forward-pending-work.ts";

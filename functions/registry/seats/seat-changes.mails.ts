@@ -1,7 +1,7 @@
 import { standInRow } from "./stand-in.rules.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { registryMessages } from "../editing/registry.messages.ts";

@@ -1,7 +1,7 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { maxStandInDays } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { PersonRole, RoleName, Seat } from "../../../schemas/registry.ts";
+import type { PersonRole, RoleName, Seat } from "../../../schemas/registry/registry.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";

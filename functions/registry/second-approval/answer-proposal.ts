@@ -1,5 +1,5 @@
-import type { Person } from "../../../schemas/registry.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";

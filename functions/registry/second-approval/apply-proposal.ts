@@ -1,6 +1,6 @@
-import type { Link } from "../../../schemas/link.ts";
-import type { Person } from "../../../schemas/registry.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";

@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { approvalMessages } from "../proposals/agree.messages.ts";

@@ -1,5 +1,5 @@
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
-import { isPendingMerger } from "../../../schemas/rules/merger.rules.ts";
+import { isPendingMerger } from "../../../schemas/rules/registry/merger.rules.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { type Obligation, seatKey } from "../../../schemas/work/obligation.ts";
 import type { ProposalFacts, WorkRecords } from "../../../schemas/work/work-records.ts";

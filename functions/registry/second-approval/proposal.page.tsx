@@ -1,9 +1,9 @@
 import { standInRow } from "../seats/stand-in.rules.ts";
-import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
@@ -11,7 +11,7 @@ import {
   type PasskeyRequest,
   PasskeyFields,
   PasskeyRejectedNotice,
-} from "../../platform/components/passkey-fields.tsx";
+} from "../../platform/components/forms/passkey-fields.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import {
   formatDateTime,

@@ -1,7 +1,7 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation, Person, Season } from "../../../schemas/registry.ts";
+import type { Organisation, Person, Season } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";

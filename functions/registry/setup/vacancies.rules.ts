@@ -1,6 +1,11 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Cluster, Organisation, PersonRole, RoleName } from "../../../schemas/registry.ts";
+import type {
+  Cluster,
+  Organisation,
+  PersonRole,
+  RoleName,
+} from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 

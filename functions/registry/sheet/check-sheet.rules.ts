@@ -1,12 +1,15 @@
-import { Person, type Organisation, type PersonRole } from "../../../schemas/registry.ts";
-import type { RegistryImportCounts, UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
+import { Person, type Organisation, type PersonRole } from "../../../schemas/registry/registry.ts";
+import type {
+  RegistryImportCounts,
+  UnitWithOfficers,
+} from "../../../schemas/registry/registry-sheet.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { editableOrganisationKinds, withNewName } from "../units/organisation.rules.ts";
 import {
   isRegistrationNumber,
   matchUnits,
   rankDuplicateUnits,
-} from "../../../schemas/rules/duplicate-unit.rules.ts";
+} from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import {
   splitCellList,
   parseMonthFirst,

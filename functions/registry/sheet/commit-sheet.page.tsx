@@ -1,11 +1,11 @@
-import type { RegistryImport } from "../../../schemas/registry-sheet.ts";
+import type { RegistryImport } from "../../../schemas/registry/registry-sheet.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { TypedTexts } from "../../platform/components/kept-input.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { TableNotes } from "../../platform/components/spreadsheet.tsx";
+import { TableNotes } from "../../platform/components/documents/spreadsheet.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";

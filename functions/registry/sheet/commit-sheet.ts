@@ -1,5 +1,5 @@
 import { Id } from "../../../schemas/primitives.ts";
-import type { RegistryImport } from "../../../schemas/registry-sheet.ts";
+import type { RegistryImport } from "../../../schemas/registry/registry-sheet.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -1,4 +1,4 @@
-import type { UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
+import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
 import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { compareNames, compareUnitNames } from "../../../schemas/values/name-order.ts";

@@ -1,7 +1,7 @@
-import type { Person } from "../../../schemas/registry.ts";
-import { type Organisation } from "../../../schemas/registry.ts";
-import type { UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
-import type { UnitIdentity } from "../../../schemas/rules/duplicate-unit.rules.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import { type Organisation } from "../../../schemas/registry/registry.ts";
+import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
+import type { UnitIdentity } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { editableOrganisationKinds } from "../units/organisation.rules.ts";
 import {

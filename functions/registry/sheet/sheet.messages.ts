@@ -1,4 +1,4 @@
-import type { RegistryImportCounts } from "../../../schemas/registry-sheet.ts";
+import type { RegistryImportCounts } from "../../../schemas/registry/registry-sheet.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import type { SheetColumn, SheetProblem } from "./read-sheet.rules.ts";
 

@@ -1,14 +1,14 @@
 import type { TableNote } from "../../../schemas/documents/table.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import {
   CellErrorTable,
   describeRefusal,
   SpreadsheetField,
   TableNotes,
-} from "../../platform/components/spreadsheet.tsx";
+} from "../../platform/components/documents/spreadsheet.tsx";
 import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";

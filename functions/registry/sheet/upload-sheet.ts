@@ -1,5 +1,5 @@
 import type { TableNote } from "../../../schemas/documents/table.ts";
-import type { RegistryImportChange } from "../../../schemas/registry-sheet.ts";
+import type { RegistryImportChange } from "../../../schemas/registry/registry-sheet.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -9,7 +9,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
-import { readUploadedTable } from "../../platform/uploaded-table.ts";
+import { readUploadedTable } from "../../platform/http/uploaded-table.ts";
 import { hasNominationsInProgress, loadManagedProvinces } from "../units/managed-provinces.ts";
 import { rolesAssignedMail } from "../people/people.mails.ts";
 import { registryMessages } from "../editing/registry.messages.ts";

@@ -1,4 +1,4 @@
-import type { Campaign, Season } from "../../../schemas/registry.ts";
+import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 type Calendar = { readonly seasons: readonly Season[]; readonly campaigns: readonly Campaign[] };

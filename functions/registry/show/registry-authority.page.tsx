@@ -1,11 +1,11 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { approvalMessages } from "../proposals/agree.messages.ts";
 import { mergeMessages } from "../units/merge.messages.ts";
-import { formatMerger } from "../../../schemas/rules/merger.rules.ts";
+import { formatMerger } from "../../../schemas/rules/registry/merger.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { describeRuleChanges } from "../vote-rules/regulation.rules.ts";
 import { authorityMessages } from "./authority.messages.ts";

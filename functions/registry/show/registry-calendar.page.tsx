@@ -1,5 +1,5 @@
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { Campaign, Season } from "../../../schemas/registry.ts";
+import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";

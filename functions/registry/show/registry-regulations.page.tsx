@@ -1,5 +1,5 @@
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

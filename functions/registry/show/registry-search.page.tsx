@@ -1,9 +1,9 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { TextField } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { TextField } from "../../platform/components/forms/field.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { RoleFilterForm, type RolesProps, RolesTable } from "../role-list/registry-roles.page.tsx";
 import { registryMessages } from "../editing/registry.messages.ts";

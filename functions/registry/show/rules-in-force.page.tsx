@@ -1,6 +1,6 @@
 import { awardCodes } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

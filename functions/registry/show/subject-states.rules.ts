@@ -1,9 +1,9 @@
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Campaign, Season } from "../../../schemas/registry.ts";
-import { isPendingMerger } from "../../../schemas/rules/merger.rules.ts";
+import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
+import { isPendingMerger } from "../../../schemas/rules/registry/merger.rules.ts";
 import { formatShortDate, isInForce } from "../../../schemas/values/dates.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { authorityMessages } from "./authority.messages.ts";
 import { registryMessages } from "../editing/registry.messages.ts";

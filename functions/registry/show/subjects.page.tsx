@@ -1,10 +1,10 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Campaign, Organisation, Season } from "../../../schemas/registry.ts";
-import { isPendingMerger } from "../../../schemas/rules/merger.rules.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { Campaign, Organisation, Season } from "../../../schemas/registry/registry.ts";
+import { isPendingMerger } from "../../../schemas/rules/registry/merger.rules.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";

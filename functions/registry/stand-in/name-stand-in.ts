@@ -1,6 +1,6 @@
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { Person } from "../../../schemas/registry.ts";
-import { isDecidingRole } from "../../../schemas/rules/seat-log.rules.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import { isDecidingRole } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";

@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 const messages = defineMessages({

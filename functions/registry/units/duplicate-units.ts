@@ -1,10 +1,10 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import {
   type DuplicateUnit,
   rankDuplicateUnits,
   type UnitIdentity,
-} from "../../../schemas/rules/duplicate-unit.rules.ts";
+} from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /** Lists the active units of its province that a unit may duplicate, the strongest match first. */

@@ -2,7 +2,7 @@ import { isInvolvedInEntry } from "../../platform/pure/entry-involvement.ts";
 import { awardCodes, getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import { listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { Organisation, PastAward, PersonRole } from "../../../schemas/registry.ts";
+import type { Organisation, PastAward, PersonRole } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { isSameName, slugify } from "../../../schemas/values/normalise-text.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";

@@ -1,5 +1,5 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";

@@ -1,5 +1,5 @@
-import type { Actor } from "../../../schemas/event.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";

@@ -1,4 +1,4 @@
-import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import type { FieldDefinition, FieldTexts } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 

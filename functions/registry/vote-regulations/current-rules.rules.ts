@@ -1,6 +1,6 @@
 import { awardCodes, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { resolveVoteRule } from "../../votes/session/applicable-rule.rules.ts";
 import { describePassingShare } from "../../votes/schedule/describe-rule.rules.ts";
 import { regulationMessages } from "../vote-rules/regulate.messages.ts";

@@ -1,11 +1,11 @@
 import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
-import { regulations as builtInRegulations } from "../../../schemas/catalogue/regulations.ts";
-import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
+import { regulations as builtInRegulations } from "../../../schemas/catalogue/votes/regulations.ts";
+import { voteRules } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { Cluster } from "../../../schemas/registry.ts";
-import { findRegulationConflict } from "../../../schemas/rules/regulation-conflicts.rules.ts";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
+import { findRegulationConflict } from "../../../schemas/rules/votes/regulation-conflicts.rules.ts";
 import { slugify } from "../../../schemas/values/normalise-text.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";

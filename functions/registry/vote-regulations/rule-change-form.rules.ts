@@ -1,6 +1,6 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { RuleChange } from "../../../schemas/vote-regulation.ts";
-import type { Share } from "../../../schemas/vote-rule.ts";
+import { RuleChange } from "../../../schemas/votes/vote-regulation.ts";
+import type { Share } from "../../../schemas/votes/vote-rule.ts";
 import type { FieldTexts } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import type { FieldMessages, Values } from "../../platform/forms/form.rules.ts";

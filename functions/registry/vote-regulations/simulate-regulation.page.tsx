@@ -1,5 +1,5 @@
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";

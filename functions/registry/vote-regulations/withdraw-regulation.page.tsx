@@ -1,7 +1,7 @@
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";

@@ -1,5 +1,5 @@
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";

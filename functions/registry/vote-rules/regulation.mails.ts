@@ -1,6 +1,6 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Person } from "../../../schemas/registry.ts";
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { regulationRows } from "./regulation.rules.ts";

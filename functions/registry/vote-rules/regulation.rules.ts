@@ -1,6 +1,6 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";

@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { CandidateResult } from "../../../schemas/session.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { CandidateResult } from "../../../schemas/votes/session.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

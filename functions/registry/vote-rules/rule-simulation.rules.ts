@@ -1,6 +1,6 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { CandidateResult, Session, SessionResult } from "../../../schemas/session.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { CandidateResult, Session, SessionResult } from "../../../schemas/votes/session.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { applyRegulation, sessionRule } from "../../votes/session/applicable-rule.rules.ts";
 import { tallyRound } from "../../votes/results/tally.rules.ts";
@@ -10,7 +10,7 @@ import {
   roundCandidates,
   hasLimitedPlaces,
   withPlaceKinds,
-} from "../../../schemas/rules/rounds.rules.ts";
+} from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCountedElectorate } from "../../votes/seats/seats.rules.ts";
 import { publishedResults, type PublishedResult } from "../../votes/results/secrecy.rules.ts";
 

@@ -1,8 +1,8 @@
-import type { SessionSummary } from "../../../schemas/session.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { regulationAppliesTo } from "../../../schemas/rules/regulation-scope.rules.ts";
+import { regulationAppliesTo } from "../../../schemas/rules/votes/regulation-scope.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findResultDifferences, type RuleSimulation } from "./rule-simulation.rules.ts";
 

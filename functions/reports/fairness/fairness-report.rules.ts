@@ -1,5 +1,5 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Cluster, Organisation } from "../../../schemas/registry.ts";
+import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
 import type { AwardSum, RankComparison, NominationSum } from "../../../schemas/report-sums.ts";
 import { type SelfScoreComparison, compareSelfScores } from "./own-scores.rules.ts";
 import { yearsInPeriod, type FairnessPeriod } from "./period.rules.ts";
@@ -12,7 +12,7 @@ import {
 } from "./provinces.rules.ts";
 import { computeRotation, type RotationStats, type AwardWin } from "./rotation.rules.ts";
 import { computeShares, type NomineeShares } from "./shares.rules.ts";
-import { sortByDisagreement } from "../../../schemas/rules/votes-and-scores.rules.ts";
+import { sortByDisagreement } from "../../../schemas/rules/votes/votes-and-scores.rules.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 
 /** The raw data from which a fairness report is computed. */

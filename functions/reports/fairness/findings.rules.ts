@@ -1,4 +1,7 @@
-import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
+import {
+  cooperativeShare,
+  fairnessRules,
+} from "../../../schemas/catalogue/reports/fairness-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { RankComparison } from "../../../schemas/report-sums.ts";
 import type { ClusterRotation } from "./fairness-report.rules.ts";

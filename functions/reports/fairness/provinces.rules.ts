@@ -1,8 +1,8 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import type { NominationSum } from "../../../schemas/report-sums.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
-import { successorsOn } from "../../../schemas/rules/successors.rules.ts";
+import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 
 /** A province's counts of submitted dossiers, ended dossiers and awards on record. */

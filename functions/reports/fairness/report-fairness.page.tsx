@@ -1,10 +1,13 @@
 import { getAward, awards } from "../../../schemas/catalogue/awards.ts";
-import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
-import { publishedAwardCounts } from "../../../schemas/catalogue/published-award-counts.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import {
+  cooperativeShare,
+  fairnessRules,
+} from "../../../schemas/catalogue/reports/fairness-rules.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/reports/published-award-counts.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { SelectField } from "../../platform/components/field.tsx";
-import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { SelectField } from "../../platform/components/forms/field.tsx";
+import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

@@ -1,4 +1,4 @@
-import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
+import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { ClusterRotation, FairnessReport } from "./fairness-report.rules.ts";

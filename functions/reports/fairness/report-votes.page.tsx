@@ -1,6 +1,6 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { RankComparison } from "../../../schemas/report-sums.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

@@ -1,6 +1,6 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { Sheet, SheetCell, Workbook } from "../../../schemas/documents/workbook.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";

@@ -1,4 +1,4 @@
-import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
+import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
 
 /** One award in one year. `member` is the id of the winning province's alliance. */
 export type AwardWin = { readonly year: number; readonly member: string };

@@ -1,5 +1,5 @@
-import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
-import type { Cluster } from "../../../schemas/registry.ts";
+import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

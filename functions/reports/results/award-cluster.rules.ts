@@ -1,4 +1,4 @@
-import type { Cluster, Organisation } from "../../../schemas/registry.ts";
+import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
 import type { GrantSum } from "../../../schemas/report-sums.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 

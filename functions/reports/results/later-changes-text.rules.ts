@@ -1,7 +1,7 @@
 import type { WordTable } from "../../../schemas/documents/word-document.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { formatShortCitation } from "../../../schemas/rules/decision-citation.rules.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatShortCitation } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { laterChangeMessages } from "./later-changes.messages.ts";
 import { countRevokedLater, type LaterChange } from "./later-changes.rules.ts";

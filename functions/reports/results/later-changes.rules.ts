@@ -1,8 +1,8 @@
 import type { Amendment, DecisionReference } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import type { GrantSum } from "../../../schemas/report-sums.ts";
-import type { NumberAndDate } from "../../../schemas/rules/decision-citation.rules.ts";
+import type { NumberAndDate } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 import { firstDayOfPeriod, lastDayOfPeriod, type ResultsPeriod } from "./period.rules.ts";
 

@@ -1,10 +1,10 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import type { WordTable } from "../../../schemas/documents/word-document.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Campaign } from "../../../schemas/registry.ts";
+import type { Campaign } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { buildLaterChangeTables, summariseLaterChanges } from "./later-changes-text.rules.ts";
 import { lastDayOfPeriod } from "./period.rules.ts";

@@ -1,5 +1,5 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { slots } from "../../../schemas/catalogue/slots.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import { formatPeriodInVietnamese, lastDayOfPeriod } from "./period.rules.ts";

@@ -1,4 +1,4 @@
-import type { OrganisationKind, SeasonKind } from "../../../schemas/registry.ts";
+import type { OrganisationKind, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import type { ResultsPeriod } from "./period.rules.ts";
 

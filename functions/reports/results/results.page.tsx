@@ -1,10 +1,10 @@
 import type { SheetCell } from "../../../schemas/documents/workbook.ts";
 import type { WordTable } from "../../../schemas/documents/word-document.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { SelectField } from "../../platform/components/field.tsx";
-import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { SelectField } from "../../platform/components/forms/field.tsx";
+import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

@@ -1,5 +1,5 @@
 import { type AwardCode, awardCodes, isAwardCode } from "../../../schemas/catalogue/awards.ts";
-import { type Slot, slotNames } from "../../../schemas/catalogue/slots.ts";
+import { type Slot, slotNames } from "../../../schemas/catalogue/documents/slots.ts";
 import { isStage, stages } from "../../../schemas/catalogue/stages.ts";
 import type { DecisionReference } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
@@ -9,7 +9,7 @@ import {
   OrganisationKind,
   type Season,
   SeasonKind,
-} from "../../../schemas/registry.ts";
+} from "../../../schemas/registry/registry.ts";
 import type { GrantSum, StageSum } from "../../../schemas/report-sums.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 import { resolveAllianceLineages } from "../fairness/provinces.rules.ts";

@@ -7,10 +7,10 @@ import {
   getStatisticalForms,
   statisticalLines,
   statisticalTitle,
-} from "../../../schemas/catalogue/statistical-forms.ts";
+} from "../../../schemas/catalogue/reports/statistical-forms.ts";
 import type { Sheet } from "../../../schemas/documents/workbook.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Campaign } from "../../../schemas/registry.ts";
+import type { Campaign } from "../../../schemas/registry/registry.ts";
 import { totalGranted, type GrantedAward, type ResultsReport } from "./results.rules.ts";
 import { formatPeriodInVietnamese } from "./period.rules.ts";
 

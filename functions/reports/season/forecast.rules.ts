@@ -1,7 +1,7 @@
 import { revisionWorkingDays, getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { StageSum } from "../../../schemas/report-sums.ts";
-import type { WaitingCount } from "../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 
 /** Historical totals of one stage and alliance: the outcomes, and how many were late. */

@@ -1,10 +1,10 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import type { Season } from "../../../schemas/registry.ts";
-import type { WaitingCount } from "../../../schemas/stage.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
+import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { SelectField } from "../../platform/components/field.tsx";
-import { FilterRow } from "../../platform/components/filter-row.tsx";
+import { SelectField } from "../../platform/components/forms/field.tsx";
+import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

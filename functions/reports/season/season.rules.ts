@@ -1,5 +1,5 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { WaitingCount } from "../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { DueDayForecast } from "./forecast.rules.ts";
 

@@ -1,6 +1,6 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { RoleName } from "../../../schemas/registry.ts";
-import type { WaitingCount } from "../../../schemas/stage.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
+import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

@@ -1,6 +1,6 @@
-import type { NewEvent } from "../../../schemas/event.ts";
-import type { StageOutcome } from "../../../schemas/nomination.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
+import type { StageOutcome } from "../../../schemas/nominations/nomination.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { describeResult } from "../results/results.rules.ts";
 import type { PublishedResult } from "../results/secrecy.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";

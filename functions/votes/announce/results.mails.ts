@@ -1,6 +1,6 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Session } from "../../../schemas/session.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { addSeconds, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

@@ -1,6 +1,6 @@
-import type { BallotAnswer, SessionSummary } from "../../../schemas/session.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import type { BallotAnswer, SessionSummary } from "../../../schemas/votes/session.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";

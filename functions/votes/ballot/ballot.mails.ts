@@ -1,5 +1,5 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { paragraph, sessionFactsBlock, buildSessionMail } from "../session/session.mails.ts";
 

@@ -2,8 +2,8 @@ import {
   type Candidate,
   type EarlierAwards,
   type SessionSummary,
-} from "../../../schemas/session.ts";
-import { Button } from "../../platform/components/button.tsx";
+} from "../../../schemas/votes/session.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -18,7 +18,7 @@ import type { BallotPaper } from "../casting/ballot.rules.ts";
 import { ballotMessages, formatCandidateScores } from "../casting/ballot.messages.ts";
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
-import { hasLimitedPlaces } from "../../../schemas/rules/rounds.rules.ts";
+import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 
 type Props = {

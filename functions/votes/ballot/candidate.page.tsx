@@ -1,10 +1,10 @@
-import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
-import type { Pledge } from "../../../schemas/pledge.ts";
-import type { ScoreSheet } from "../../../schemas/scores.ts";
-import type { Candidate, EarlierAwards } from "../../../schemas/session.ts";
+import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Pledge } from "../../../schemas/registry/pledge.ts";
+import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
+import type { Candidate, EarlierAwards } from "../../../schemas/votes/session.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { PageContextProvider } from "../../platform/components/use-page-context.ts";
-import { FramedLayout } from "../../platform/components/viewer.tsx";
+import { FramedLayout } from "../../platform/components/documents/viewer.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import type { OfficeConsultation } from "../../nominations/consultation/offices.rules.ts";
 import type { AnsweredObjection } from "../../nominations/consultation/objections.rules.ts";
@@ -15,7 +15,7 @@ import {
 } from "../../nominations/dossier-view/questions.page.tsx";
 import { ballotMessages } from "../casting/ballot.messages.ts";
 import { DossierReading } from "../../nominations/dossier-view/dossier-reading.page.tsx";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { ResubmissionCard } from "../../nominations/evidence/resubmission.page.tsx";
 import type { Resubmission } from "../../nominations/evidence/resubmission.rules.ts";
 import type { StageResult } from "../../nominations/evidence/stage-results.rules.ts";

@@ -1,8 +1,8 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import { linkTokenPlaceholder } from "../../../schemas/mail.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import { linkTokenPlaceholder } from "../../../schemas/messaging/mail.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
-import { htmlReplyWithFrames } from "../../platform/framing.ts";
+import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";

@@ -1,7 +1,7 @@
-import type { Candidate, Session } from "../../../schemas/session.ts";
+import type { Candidate, Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
-import { fileOpenerFor } from "../../platform/file-reply.ts";
-import { frameable, htmlReplyWithFrames, isFramedRequest } from "../../platform/framing.ts";
+import { fileOpenerFor } from "../../platform/http/file-reply.ts";
+import { frameable, htmlReplyWithFrames, isFramedRequest } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";

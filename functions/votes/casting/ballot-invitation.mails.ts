@@ -1,7 +1,7 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { remainingCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { remainingCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { describeMeeting } from "../session/meeting.rules.ts";
 import {
   ballotInvitationMailId,
@@ -14,7 +14,7 @@ import {
   voteButton,
 } from "../session/session.mails.ts";
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 const messages = {
   subject: (due: string, title: string, round: number) =>

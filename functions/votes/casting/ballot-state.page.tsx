@@ -1,6 +1,6 @@
-import type { Session } from "../../../schemas/session.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";

@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Candidate } from "../../../schemas/session.ts";
+import type { Candidate } from "../../../schemas/votes/session.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Messages for filling in, reviewing and casting a ballot, and for its receipt. */

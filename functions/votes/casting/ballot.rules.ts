@@ -1,4 +1,4 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import {
   type BallotAnswer,
@@ -6,13 +6,13 @@ import {
   VoteChoice,
   type Session,
   type Voter,
-} from "../../../schemas/session.ts";
+} from "../../../schemas/votes/session.ts";
 import {
   roundCandidates,
   hasLimitedPlaces,
   freePlacesInRound,
   withdrawnIds,
-} from "../../../schemas/rules/rounds.rules.ts";
+} from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import {

@@ -1,11 +1,11 @@
 import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildBallotPaper, votableCandidates } from "../casting/ballot.rules.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 
 /**

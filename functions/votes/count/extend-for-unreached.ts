@@ -1,5 +1,5 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import type { Session } from "../../../schemas/session.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { closeOfBusiness, dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,6 +1,6 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Session, SessionResult } from "../../../schemas/session.ts";
+import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
 import { TallySessionInput, TallySessionOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -1,15 +1,15 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import type { AbsenceRule } from "../../../schemas/catalogue/absence-rules.ts";
-import type { Session, SessionSummary, Voter } from "../../../schemas/session.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { AbsenceRule } from "../../../schemas/catalogue/votes/absence-rules.ts";
+import type { Session, SessionSummary, Voter } from "../../../schemas/votes/session.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { type DeputyForm, type deputyForm, takeBackForm } from "./deputy.rules.ts";
 import { deputyMessages } from "./deputy.messages.ts";
 

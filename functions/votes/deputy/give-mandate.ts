@@ -1,11 +1,11 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { SeatingOutcome } from "../../ports/ballots.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildDeputyInvitation } from "../casting/ballot-link.ts";
-import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { buildDeputyNamedMail, buildMandateEndedMail } from "../seats/seats.mails.ts";
 import { findDeputyObstacle } from "../seats/seats.rules.ts";
 import { updateSeating, loadRecusals, type SeatingSnapshot } from "../seats/seats.ts";

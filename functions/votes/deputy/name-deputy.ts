@@ -1,5 +1,5 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { withErrors } from "../../platform/forms/form.rules.ts";

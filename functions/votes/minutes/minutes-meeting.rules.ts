@@ -1,5 +1,5 @@
 import type { MinutesMember } from "../../../schemas/documents/minutes-document.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { meetingMessages } from "../session/meeting.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 

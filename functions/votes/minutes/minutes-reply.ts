@@ -1,6 +1,6 @@
-import type { Cluster } from "../../../schemas/registry.ts";
-import { asOf } from "../../../schemas/rules/former-facts.rules.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
+import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";

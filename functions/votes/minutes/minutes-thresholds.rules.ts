@@ -1,6 +1,6 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { Session } from "../../../schemas/session.ts";
-import type { VoteRule } from "../../../schemas/vote-rule.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";

@@ -1,6 +1,6 @@
 import type { MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import {
   formatOfficialDate,
   toLocalDate,

@@ -1,10 +1,10 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import type { Freeze } from "../../../schemas/freeze.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { Freeze } from "../../../schemas/nominations/freeze.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
-import type { Campaign } from "../../../schemas/registry.ts";
-import type { Candidate, Voter } from "../../../schemas/session.ts";
-import type { VoteRule } from "../../../schemas/vote-rule.ts";
+import type { Campaign } from "../../../schemas/registry/registry.ts";
+import type { Candidate, Voter } from "../../../schemas/votes/session.ts";
+import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { computePassRequirement } from "../results/thresholds.rules.ts";
 

@@ -1,8 +1,8 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Person } from "../../../schemas/registry.ts";
-import type { RoundExtension } from "../../../schemas/session-actions.ts";
-import type { Session } from "../../../schemas/session.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import type { RoundExtension } from "../../../schemas/votes/session-actions.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
   destinationBlocks,

@@ -1,8 +1,8 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { RoundExtension } from "../../../schemas/session-actions.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { RoundExtension } from "../../../schemas/votes/session-actions.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { InviteVotersInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -18,7 +18,7 @@ import {
   buildBallotLink,
 } from "../casting/ballot-link.ts";
 import { transferSeatVotes, notifySuccessor } from "../seats/hand-over-seats.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { seatHandoverMailId } from "../seats/seats.mails.ts";
 import { findDeputyObstacle } from "../seats/seats.rules.ts";

@@ -1,6 +1,6 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Candidate, Voter } from "../../../schemas/session.ts";
+import type { Candidate, Voter } from "../../../schemas/votes/session.ts";
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";

@@ -1,5 +1,5 @@
 import { Id } from "../../../schemas/primitives.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type FormState, toFormInput } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

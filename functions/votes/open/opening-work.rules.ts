@@ -1,8 +1,8 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
+import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { type Blocker, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord, VoteConditions } from "../../../schemas/work/work-records.ts";

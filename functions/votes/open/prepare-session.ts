@@ -1,10 +1,10 @@
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
-import type { Season } from "../../../schemas/registry.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { addSeconds, toLocalDate, secondsBetween } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { hasLimitedPlaces, withPlaceKinds } from "../../../schemas/rules/rounds.rules.ts";
+import { hasLimitedPlaces, withPlaceKinds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { SessionBody } from "../session/session-body.rules.ts";
 import type { WaitingListWithHistory } from "../session/session-nominations.ts";
 import { voteMessages } from "../session/votes.messages.ts";

@@ -1,12 +1,12 @@
 import { reportHandledError } from "../../platform/report-failure.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { StaleWrite, Unavailable } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { attachPastAwards } from "../../nominations/eligibility/past-awards.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { isSessionUnfinished } from "../../../schemas/rules/rounds.rules.ts";
-import { distinguishNamesakes } from "../../../schemas/rules/namesakes.rules.ts";
+import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { distinguishNamesakes } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import {
   loadWaitingListWithHistory,
   type WaitingListWithHistory,

@@ -1,13 +1,13 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../casting/ballot-link.ts";
-import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";

@@ -1,9 +1,9 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import * as providers from "../../adapters/providers.ts";
-import { fileOpenerFor } from "../../platform/file-reply.ts";
-import { frameable, htmlReplyWithFrames } from "../../platform/framing.ts";
+import { fileOpenerFor } from "../../platform/http/file-reply.ts";
+import { frameable, htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -20,9 +20,9 @@ import {
   toBallotInput,
 } from "../casting/ballot.rules.ts";
 import { loadSessionForOpinions } from "../session/find-session.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { OpinionStatusPage } from "./opinion-status.page.tsx";
 import { opinionMessages } from "../casting/opinion.messages.ts";

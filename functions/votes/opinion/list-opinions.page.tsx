@@ -1,4 +1,4 @@
-import type { SessionSummary } from "../../../schemas/session.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";

@@ -1,4 +1,4 @@
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -6,9 +6,9 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadSessionForOpinions } from "../session/find-session.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { ListOpinionsPage, type AbsentMember } from "./list-opinions.page.tsx";
 import { getOpinionStatus } from "./opinion.rules.ts";
 

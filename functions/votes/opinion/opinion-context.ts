@@ -1,9 +1,9 @@
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import type { BallotAnswer, Session, Voter } from "../../../schemas/session.ts";
+import type { BallotAnswer, Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { DisplayedOpinionStatus } from "./opinion-status.page.tsx";
 import { getOpinionStatus } from "./opinion.rules.ts";

@@ -1,14 +1,14 @@
 import { maxOpinionFiles, type PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { assetPaths } from "../../platform/assets/paths.ts";
-import { FileList, FileRow } from "../../platform/components/file-list.tsx";
+import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
   UploadExpiryNote,
   UploadForm,
   type PresignedUploadForm,
-} from "../../platform/components/upload-form.tsx";
-import { Viewer } from "../../platform/components/viewer.tsx";
+} from "../../platform/components/forms/upload-form.tsx";
+import { Viewer } from "../../platform/components/documents/viewer.tsx";
 import { filesMessages } from "../../nominations/files/files.messages.ts";
 import { describeFileRefusal } from "../../nominations/files/refusals.messages.ts";
 import type { ScanUploadStatus } from "./opinion.rules.ts";

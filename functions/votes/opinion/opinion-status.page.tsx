@@ -1,7 +1,7 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { SessionSummary, Voter } from "../../../schemas/session.ts";
+import type { SessionSummary, Voter } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";

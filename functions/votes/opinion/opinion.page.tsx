@@ -1,12 +1,12 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import type { SessionSummary, Voter } from "../../../schemas/session.ts";
+import type { SessionSummary, Voter } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { ErrorSummary, type FieldError } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { ErrorSummary, type FieldError } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { PresignedUploadForm } from "../../platform/components/upload-form.tsx";
-import { Beside } from "../../platform/components/viewer.tsx";
+import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
+import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";

@@ -1,8 +1,8 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { BallotAnswer, Session, Voter } from "../../../schemas/session.ts";
+import type { BallotAnswer, Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { withdrawnIds } from "../../../schemas/rules/rounds.rules.ts";
+import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { StaleWrite, NotFound, Unavailable } from "../../platform/pure/errors.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";

@@ -1,5 +1,5 @@
-import type { Session, SessionSummary } from "../../../schemas/session.ts";
-import { Button } from "../../platform/components/button.tsx";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";

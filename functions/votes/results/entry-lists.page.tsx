@@ -1,4 +1,4 @@
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { receiptMessages } from "./receipts.messages.ts";
 import { publishedResults } from "./secrecy.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";

@@ -1,11 +1,11 @@
-import { womenFirst } from "../../../schemas/catalogue/vote-rules.ts";
+import { womenFirst } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { CandidateResult, Session } from "../../../schemas/session.ts";
+import type { CandidateResult, Session } from "../../../schemas/votes/session.ts";
 import {
   freePlacesInRound,
   type SessionPlaces,
   withdrawnIds,
-} from "../../../schemas/rules/rounds.rules.ts";
+} from "../../../schemas/rules/votes/rounds.rules.ts";
 import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 

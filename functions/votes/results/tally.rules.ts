@@ -4,15 +4,15 @@ import type {
   Candidate,
   CandidateResult,
   Session,
-} from "../../../schemas/session.ts";
-import type { VoteRule } from "../../../schemas/vote-rule.ts";
+} from "../../../schemas/votes/session.ts";
+import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import {
   roundCandidates,
   hasLimitedPlaces,
   roundPlacePools,
   roundVoters,
-} from "../../../schemas/rules/rounds.rules.ts";
+} from "../../../schemas/rules/votes/rounds.rules.ts";
 import { type VoteCount, countVotes, quorumForList } from "./thresholds.rules.ts";
 
 /**

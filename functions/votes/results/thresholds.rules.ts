@@ -1,6 +1,11 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { BallotAnswer, Candidate, CandidateResult, Voter } from "../../../schemas/session.ts";
-import type { VoteRule } from "../../../schemas/vote-rule.ts";
+import type {
+  BallotAnswer,
+  Candidate,
+  CandidateResult,
+  Voter,
+} from "../../../schemas/votes/session.ts";
+import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { sessionRule, type SessionRules } from "../session/applicable-rule.rules.ts";
 
 /** Returns the fraction `parts / of` of `total`, rounded up, without floating-point error. */

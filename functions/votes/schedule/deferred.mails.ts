@@ -1,5 +1,5 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import {
   nominationFactsBlock,
   buildNominationMail,

@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { VoteRule } from "../../../schemas/vote-rule.ts";
+import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { openingMessages } from "./opening.messages.ts";
 
 /** Describes the share of votes that a nominee needs, as a sentence without a full stop. */

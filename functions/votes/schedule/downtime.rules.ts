@@ -1,7 +1,7 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { OperationStatus, Outage } from "../../../schemas/runtime/operation.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import {
   addWorkingSeconds,

@@ -1,5 +1,5 @@
-import type { RoundExtension } from "../../../schemas/session-actions.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { RoundExtension } from "../../../schemas/votes/session-actions.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,7 +1,7 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { type Meeting, MeetingForm } from "../../../schemas/meeting.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import { type Meeting, MeetingForm } from "../../../schemas/votes/meeting.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Voter } from "../../../schemas/session.ts";
+import type { Voter } from "../../../schemas/votes/session.ts";
 import { comparePersonNames } from "../../../schemas/values/name-order.ts";
 import type {
   FieldDefinition,

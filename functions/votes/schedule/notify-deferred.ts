@@ -1,4 +1,4 @@
-import type { Session, SessionSummary } from "../../../schemas/session.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";

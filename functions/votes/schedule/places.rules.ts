@@ -1,11 +1,11 @@
-import type { Candidate, Session } from "../../../schemas/session.ts";
-import type { PlacesByKind } from "../../../schemas/vote-rule.ts";
+import type { Candidate, Session } from "../../../schemas/votes/session.ts";
+import type { PlacesByKind } from "../../../schemas/votes/vote-rule.ts";
 import { finalResults } from "../results/results.rules.ts";
 import {
   hasLimitedPlaces,
   isSessionUnfinished,
   withPlaceKinds,
-} from "../../../schemas/rules/rounds.rules.ts";
+} from "../../../schemas/rules/votes/rounds.rules.ts";
 
 /** The inputs that limit a cluster's flags in one season. */
 type FlagQuota = {

@@ -1,7 +1,7 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import { type Instant, Line, LocalDate } from "../../../schemas/primitives.ts";
-import type { Season } from "../../../schemas/registry.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { nextWorkingTime } from "../../../schemas/values/working-days.ts";
 import { readTime } from "./schedule-fields.rules.ts";

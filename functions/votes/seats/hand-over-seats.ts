@@ -1,14 +1,17 @@
 import type { Mandate, Succession } from "../../../schemas/ballots/ballot-box.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
-import type { SeatHandover } from "../../../schemas/session-actions.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
+import type { SeatHandover } from "../../../schemas/votes/session-actions.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { updateSession } from "../session/update-session.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../casting/ballot-link.ts";
 import { buildMandateEndedMail, buildSeatHandoverMail } from "./seats.mails.ts";
-import { withCurrentHolders, withSeatHolder } from "../../../schemas/rules/current-voters.rules.ts";
+import {
+  withCurrentHolders,
+  withSeatHolder,
+} from "../../../schemas/rules/votes/current-voters.rules.ts";
 import {
   exceedsHandoverLimit,
   findSuccessionObstacle,

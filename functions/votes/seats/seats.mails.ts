@@ -1,6 +1,6 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { SuccessionObstacle } from "./seats.rules.ts";
 import { seatMessages } from "./seats.messages.ts";

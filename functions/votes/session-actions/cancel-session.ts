@@ -1,5 +1,5 @@
-import type { Session } from "../../../schemas/session.ts";
-import type { SessionCancellation } from "../../../schemas/session-actions.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { SessionCancellation } from "../../../schemas/votes/session-actions.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -10,8 +10,8 @@ import { reportResumeFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { finalizeCancellation } from "../session/update-session.ts";
 import { loadManagedSession } from "../session/find-session.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 import { cancelSessionForm } from "./session-action-forms.rules.ts";

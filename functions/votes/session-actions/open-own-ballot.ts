@@ -1,4 +1,4 @@
-import { maxOpenedLinksPerHour } from "../../../schemas/link.ts";
+import { maxOpenedLinksPerHour } from "../../../schemas/auth/link.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -1,5 +1,5 @@
 import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject, type DepsFrom } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -15,8 +15,8 @@ import {
   buildBallotLink,
 } from "../casting/ballot-link.ts";
 import { loadManagedSession } from "../session/find-session.ts";
-import { sessionDisplayState } from "../../../schemas/rules/rounds.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { sessionDisplayState } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { loadMandates } from "../seats/seats.ts";
 import { listBallotRecipients, toMailId } from "../session/session.mails.ts";

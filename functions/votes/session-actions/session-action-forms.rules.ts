@@ -1,4 +1,4 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";

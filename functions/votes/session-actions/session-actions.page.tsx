@@ -1,12 +1,12 @@
 import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Child } from "hono/jsx";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { UnsavedInput } from "../../platform/components/unsaved-input.tsx";
+import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";

@@ -1,20 +1,20 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { legacyVoteRules } from "../../../schemas/catalogue/legacy-vote-rules.ts";
+import { legacyVoteRules } from "../../../schemas/catalogue/votes/legacy-vote-rules.ts";
 import {
   type AwardRule,
   defaultClusterRule,
   voteRules,
-} from "../../../schemas/catalogue/vote-rules.ts";
+} from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Candidate, Session } from "../../../schemas/session.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { VoteRule } from "../../../schemas/vote-rule.ts";
+import type { Candidate, Session } from "../../../schemas/votes/session.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
+import { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { formatDocumentCitation } from "../../nominations/letters/bases.rules.ts";
 import {
   type VotingBody,
   regulationAppliesTo,
-} from "../../../schemas/rules/regulation-scope.rules.ts";
+} from "../../../schemas/rules/votes/regulation-scope.rules.ts";
 
 export type SessionRules = Pick<Session, "rules" | "regulations">;
 

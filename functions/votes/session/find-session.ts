@@ -1,11 +1,11 @@
 import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { Cluster, Season } from "../../../schemas/registry.ts";
-import type { Session, SessionSummary } from "../../../schemas/session.ts";
+import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { asOf } from "../../../schemas/rules/former-facts.rules.ts";
+import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
 import {

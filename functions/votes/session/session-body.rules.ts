@@ -1,6 +1,6 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Cluster } from "../../../schemas/registry.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 

@@ -1,12 +1,12 @@
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
-import type { Cluster, Season } from "../../../schemas/registry.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { roundCandidates, isSessionUnfinished } from "../../../schemas/rules/rounds.rules.ts";
+import { roundCandidates, isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { voteStageForBody, type SessionBody } from "./session-body.rules.ts";
 
 export type WaitingList = {

@@ -1,11 +1,11 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import type { Mail, MailKind } from "../../../schemas/mail.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { renderMailBody, type MailBlock } from "../../platform/mails/mail-body.ts";
 import { sessionRule } from "./applicable-rule.rules.ts";
 import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
-import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {

@@ -1,4 +1,4 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 export const sessionMessages = defineMessages({

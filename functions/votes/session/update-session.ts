@@ -1,5 +1,5 @@
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";

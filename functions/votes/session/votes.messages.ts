@@ -1,6 +1,6 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import type { SessionResult, WorkerCounts } from "../../../schemas/session.ts";
-import type { PlacesByKind } from "../../../schemas/vote-rule.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { SessionResult, WorkerCounts } from "../../../schemas/votes/session.ts";
+import type { PlacesByKind } from "../../../schemas/votes/vote-rule.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 type ResultFigures = {

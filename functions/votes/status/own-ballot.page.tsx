@@ -1,13 +1,13 @@
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
-import type { Session } from "../../../schemas/session.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { ownBallotMessages } from "./own-ballot.messages.ts";
-import { Button } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 
 type Props = {
   readonly session: Session;

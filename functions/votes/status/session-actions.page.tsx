@@ -1,5 +1,5 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

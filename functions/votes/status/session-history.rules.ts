@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { sessionActionMessages } from "../schedule/session-actions.messages.ts";
 import { listSeatHandovers } from "../seats/seats.rules.ts";

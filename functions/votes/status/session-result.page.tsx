@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { toLocalDate } from "../../../schemas/values/dates.ts";

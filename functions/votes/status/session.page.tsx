@@ -1,6 +1,6 @@
 import { OwnBallot } from "./own-ballot.page.tsx";
 import type { BallotBox, Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -22,7 +22,7 @@ import {
   roundCandidates,
   withdrawnIds,
   type SessionDisplayState,
-} from "../../../schemas/rules/rounds.rules.ts";
+} from "../../../schemas/rules/votes/rounds.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { sessionActionMessages } from "../schedule/session-actions.messages.ts";
 import { SessionResultSection, WinnersCard } from "./session-result.page.tsx";

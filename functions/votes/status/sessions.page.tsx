@@ -1,7 +1,7 @@
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Cluster, Season } from "../../../schemas/registry.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
@@ -10,7 +10,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import {
   sessionDisplayState,
   type SessionDisplayState,
-} from "../../../schemas/rules/rounds.rules.ts";
+} from "../../../schemas/rules/votes/rounds.rules.ts";
 import { OwnBallotForm } from "./own-ballot.page.tsx";
 import { sessionMessages } from "../session/sessions.messages.ts";
 import type { SilentVote } from "../../../schemas/runtime/operation.ts";

@@ -1,4 +1,4 @@
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -7,8 +7,8 @@ import type { Deps } from "../../ports/deps.ts";
 import { loadVisibleSession, loadSessionActorNames } from "../session/find-session.ts";
 import { loadPendingBallots } from "../turnout/pending-ballots.ts";
 import { toOpinionSummary, type OpinionSummary } from "../casting/opinion-summary.rules.ts";
-import { sessionDisplayState, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { sessionDisplayState, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { loadMandates } from "../seats/seats.ts";
 import { mayManageSession, getOpinionReaderRole } from "../session/session-body.rules.ts";
 import { listUnreachedNames } from "../turnout/unreached.rules.ts";

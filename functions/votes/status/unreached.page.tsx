@@ -1,6 +1,6 @@
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/button.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";

@@ -1,7 +1,7 @@
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Person } from "../../../schemas/registry.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
   buildNominationMail,

@@ -1,11 +1,11 @@
 import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Id, Instant, Language } from "../../../schemas/primitives.ts";
-import type { ChairWait } from "../../../schemas/session-actions.ts";
-import type { Candidate } from "../../../schemas/session.ts";
+import type { ChairWait } from "../../../schemas/votes/session-actions.ts";
+import type { Candidate } from "../../../schemas/votes/session.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { deadlineInWorkingHours } from "../../../schemas/values/working-days.ts";
-import type { PlacePool } from "../../../schemas/rules/rounds.rules.ts";
+import type { PlacePool } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";

@@ -1,8 +1,8 @@
 import { Prose } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/session.ts";
-import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { TypedTexts } from "../../platform/components/kept-input.tsx";
+import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";

@@ -1,6 +1,6 @@
 import type { Id } from "../../../schemas/primitives.ts";
-import type { ChairDecision } from "../../../schemas/session-actions.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { ChairDecision } from "../../../schemas/votes/session-actions.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -14,7 +14,7 @@ import { reportResumeFailure } from "../../platform/report-failure.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findFinalTie } from "../results/results.rules.ts";
-import { roundPlacePools } from "../../../schemas/rules/rounds.rules.ts";
+import { roundPlacePools } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
 import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";

@@ -1,5 +1,5 @@
 import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
-import type { ChairWait } from "../../../schemas/session-actions.ts";
+import type { ChairWait } from "../../../schemas/votes/session-actions.ts";
 import { EscalateChairInput, EscalateChairOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

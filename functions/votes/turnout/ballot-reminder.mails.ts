@@ -1,5 +1,5 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { listNoticeRecipients } from "../session/notice-recipients.rules.ts";

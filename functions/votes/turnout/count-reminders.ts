@@ -1,6 +1,6 @@
 import { voterPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
-import type { Session } from "../../../schemas/session.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { ballotReminderMailId } from "./ballot-reminder.mails.ts";
 

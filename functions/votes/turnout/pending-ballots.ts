@@ -1,9 +1,9 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Candidate, Session, Voter } from "../../../schemas/session.ts";
+import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
-import { roundCandidates, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { roundCandidates, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { quorumForList, computePassRequirement, ceilShare } from "../results/thresholds.rules.ts";

@@ -1,6 +1,6 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Person } from "../../../schemas/registry.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import {
   buildSessionMail,
   deadlineRow,

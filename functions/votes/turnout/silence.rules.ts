@@ -1,9 +1,9 @@
 import type { BallotBox } from "../../../schemas/ballots/ballot-box.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { remainingCandidates, roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { remainingCandidates, roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { SilentVote } from "../../../schemas/runtime/operation.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingSecondsBetween } from "../../../schemas/values/working-days.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";

@@ -1,6 +1,6 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { Seat } from "../../../schemas/registry.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Deps } from "../../ports/deps.ts";

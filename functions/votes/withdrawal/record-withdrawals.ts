@@ -1,7 +1,7 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { updateSession } from "../session/update-session.ts";

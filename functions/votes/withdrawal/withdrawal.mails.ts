@@ -1,6 +1,6 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import { freePlacesInRound } from "../../../schemas/rules/rounds.rules.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import { freePlacesInRound } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import {
   buildSessionMail,
   deadlineRow,

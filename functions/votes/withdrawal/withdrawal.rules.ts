@@ -1,6 +1,6 @@
 import type { Instant } from "../../../schemas/primitives.ts";
-import { withdrawnIds } from "../../../schemas/rules/rounds.rules.ts";
-import type { Session } from "../../../schemas/session.ts";
+import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { finalResults } from "../results/results.rules.ts";
 
 /** Once the result is final, nominees leave the voting stage because it is announced. */

@@ -1,6 +1,10 @@
-import { linkTokenPlaceholder, type Mail, type MailRecord } from "../../../schemas/mail.ts";
+import {
+  linkTokenPlaceholder,
+  type Mail,
+  type MailRecord,
+} from "../../../schemas/messaging/mail.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import {
   type MailBlock,
   renderMailBody,
@@ -16,7 +20,7 @@ import {
   type Digest,
   summarise,
 } from "./digest.rules.ts";
-import type { NewLink } from "../../../schemas/link.ts";
+import type { NewLink } from "../../../schemas/auth/link.ts";
 import { paragraph } from "../../nominations/dossier/nomination.mails.ts";
 import { submittedListId } from "../../nominations/dossier/people-list.rules.ts";
 import {

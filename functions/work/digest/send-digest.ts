@@ -1,6 +1,6 @@
-import type { MailRecord } from "../../../schemas/mail.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isWorkingHour } from "../../../schemas/values/working-days.ts";

@@ -1,4 +1,4 @@
-import { copyLink, maxOpenedLinksPerHour } from "../../../schemas/link.ts";
+import { copyLink, maxOpenedLinksPerHour } from "../../../schemas/auth/link.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { submittedListId } from "../../nominations/dossier/people-list.rules.ts";

@@ -1,4 +1,4 @@
-import { type Link, linkedTaskKinds } from "../../../schemas/link.ts";
+import { type Link, linkedTaskKinds } from "../../../schemas/auth/link.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";

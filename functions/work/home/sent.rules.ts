@@ -1,17 +1,17 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { formatDateTime, formatLongDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { shorten } from "../row-text.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 /** Something that a person has sent on, and where it is now. */
 export type SentRow = {

@@ -1,5 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
-import { withBrowserCookie } from "../../platform/browser-cookie.ts";
+import { withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";

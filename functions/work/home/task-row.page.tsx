@@ -6,8 +6,8 @@ import {
   toLocalDate,
 } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import { Button, type ButtonKind, ButtonLink } from "../../platform/components/button.tsx";
-import { CsrfField } from "../../platform/components/field.tsx";
+import { Button, type ButtonKind, ButtonLink } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";

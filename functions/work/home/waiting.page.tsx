@@ -1,9 +1,9 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { CsrfField } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { labelNominee } from "../../../schemas/rules/namesakes.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { AnswerRecordedNotice } from "../../nominations/dossier-view/dossier-parts.page.tsx";
 import {

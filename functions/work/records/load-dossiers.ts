@@ -1,9 +1,9 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { ListedNomination } from "../../../schemas/nomination.ts";
-import type { PersonRole, Season } from "../../../schemas/registry.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { PersonRole, Season } from "../../../schemas/registry/registry.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { DossierRecord, VoteConditions } from "../../../schemas/work/work-records.ts";
 import { canReassignStage, votingScopes } from "../../nominations/routing/desk-actions.rules.ts";

@@ -1,7 +1,7 @@
-import type { Link } from "../../../schemas/link.ts";
-import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
-import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { listWork, type Work } from "../kinds.rules.ts";

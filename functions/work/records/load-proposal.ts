@@ -1,4 +1,4 @@
-import type { SeatProposal } from "../../../schemas/seat-change.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { ProposalFacts } from "../../../schemas/work/work-records.ts";
 import type { Deps } from "../../ports/deps.ts";

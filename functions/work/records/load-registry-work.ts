@@ -1,5 +1,5 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { Organisation, RoleName } from "../../../schemas/registry.ts";
+import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, addSeconds } from "../../../schemas/values/dates.ts";
 import { unitObstacles } from "../../nominations/eligibility/eligibility.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";

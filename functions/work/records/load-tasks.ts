@@ -1,7 +1,7 @@
-import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry.ts";
-import type { MissedDrafts } from "../../../schemas/stage.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import type { MissedDrafts } from "../../../schemas/nominations/stage.ts";
 import { addSeconds, endOfDay, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";

@@ -1,5 +1,5 @@
-import type { ListedNomination } from "../../../schemas/nomination.ts";
-import type { RoleName, Seat } from "../../../schemas/registry.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { RoleName, Seat } from "../../../schemas/registry/registry.ts";
 import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import { isEditable } from "../../nominations/dossier/editing.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";

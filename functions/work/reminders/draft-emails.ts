@@ -1,6 +1,6 @@
-import { copyLink } from "../../../schemas/link.ts";
-import type { Mail } from "../../../schemas/mail.ts";
-import type { ListedNomination, Nomination } from "../../../schemas/nomination.ts";
+import { copyLink } from "../../../schemas/auth/link.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { pendingHeadName } from "../../nominations/dossier/checklist.rules.ts";

@@ -1,7 +1,7 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { paragraph } from "../../nominations/dossier/nomination.mails.ts";
 import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";

@@ -1,5 +1,5 @@
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { RoleName } from "../../../schemas/registry.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { countDueReminders } from "../../../schemas/rules/deadline.rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { isWorkingHour } from "../../../schemas/values/working-days.ts";

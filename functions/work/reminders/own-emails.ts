@@ -1,4 +1,4 @@
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { WorkRecords, WorkRecordType } from "../../../schemas/work/work-records.ts";
 import { buildPledgeInvitation } from "../../campaigns/pledge-invitations.ts";
 import { buildSignatureRequestEmails } from "../../decisions/signer/ask-signer.ts";

@@ -1,8 +1,8 @@
 import type { WaitParty } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Person } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";

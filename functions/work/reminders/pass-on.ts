@@ -1,8 +1,8 @@
-import type { Mail } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { extendDeadline, nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
 import { submittedListId } from "../../nominations/dossier/people-list.rules.ts";

@@ -1,4 +1,4 @@
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /** Drops the emails that are already sent or queued. */

@@ -1,5 +1,5 @@
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "../../../schemas/rules/deadline.rules.ts";
 import { endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
 import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";

@@ -1,7 +1,7 @@
-import type { ListedNomination, Nomination } from "../../../schemas/nomination.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { hasNoReminderLeft } from "../../../schemas/rules/deadline.rules.ts";
-import type { Stall } from "../../../schemas/stage.ts";
+import type { Stall } from "../../../schemas/nominations/stage.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { stallMessages } from "./stalls.messages.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";

@@ -1,5 +1,5 @@
-import type { ListedNomination } from "../../../schemas/nomination.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { deskSeat, seatKey } from "../../../schemas/work/obligation.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";

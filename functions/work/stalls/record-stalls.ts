@@ -1,9 +1,9 @@
-import type { MailRecord } from "../../../schemas/mail.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Seat } from "../../../schemas/registry.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import { listHolderIds } from "../list-holder-ids.ts";
-import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
-import type { StageRecord } from "../../../schemas/stage.ts";
+import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import type { DepsFrom } from "../../platform/inject.ts";

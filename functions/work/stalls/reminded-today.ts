@@ -1,4 +1,4 @@
-import type { MailRecord } from "../../../schemas/mail.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { MailRecord } from "../../../schemas/mail.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";

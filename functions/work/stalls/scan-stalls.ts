@@ -1,6 +1,6 @@
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { SessionSummary } from "../../../schemas/session.ts";
-import type { StageRecord, Stall } from "../../../schemas/stage.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import type { StageRecord, Stall } from "../../../schemas/nominations/stage.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";

@@ -1,6 +1,6 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { StallKind } from "../../../schemas/stage.ts";
+import type { StallKind } from "../../../schemas/nominations/stage.ts";
 import { administratorSeat, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { aboutNomination } from "../../nominations/dossier/dossier-work.rules.ts";

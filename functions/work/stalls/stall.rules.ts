@@ -1,12 +1,12 @@
-import type { EventKind } from "../../../schemas/event.ts";
-import type { ListedNomination, Nomination } from "../../../schemas/nomination.ts";
+import type { EventKind } from "../../../schemas/nominations/event.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { type Stall, UndecidedReason, type StallKind } from "../../../schemas/stage.ts";
+import { type Stall, UndecidedReason, type StallKind } from "../../../schemas/nominations/stage.ts";
 import type { UnreachedRecipient } from "../../platform/mails/unreached.rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Person, Seat } from "../../../schemas/registry.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import { deskSeat } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { findDrafter } from "../../decisions/draft/drafting-work.rules.ts";

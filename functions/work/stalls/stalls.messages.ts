@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Stall, StallKind, UndecidedReason } from "../../../schemas/stage.ts";
+import type { Stall, StallKind, UndecidedReason } from "../../../schemas/nominations/stage.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Formats a stall reason, given the names of the people concerned. */

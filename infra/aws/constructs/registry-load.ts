@@ -1,7 +1,7 @@
 import type { IFunction } from "aws-cdk-lib/aws-lambda";
 import type { Construct } from "constructs";
 import { readFileSync } from "node:fs";
-import { registryLayoutVersion, RegistryFile } from "../../../schemas/registry-file.ts";
+import { registryLayoutVersion, RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { decodeUnicode, parseJsonFile } from "../../../schemas/values/decode-text.ts";
 import { DeploymentStep } from "./deployment-step.ts";
 

@@ -10,7 +10,7 @@ import type { Figure } from "./monitoring/figures.ts";
 import type { ServerMode } from "./server/server-mode.ts";
 import type { Endpoints } from "./settings.ts";
 import type { InvokeTask } from "../emulators/states/invoke.ts";
-import type { ExecutionInfo } from "../emulators/states/states-service.ts";
+import type { ExecutionInfo } from "../emulators/states/api/states-service.ts";
 
 type Functions = Readonly<Record<string, FunctionSpec>>;
 

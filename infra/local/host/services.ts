@@ -8,7 +8,7 @@ import type { Emulator } from "../emulators/emulator.ts";
 import { startKms } from "../emulators/kms/start-kms.ts";
 import type { Mailbox } from "../emulators/mail/mailbox.ts";
 import { startMail } from "../emulators/mail/start-mail.ts";
-import type { Buckets } from "../emulators/s3/buckets.ts";
+import type { Buckets } from "../emulators/s3/storage/buckets.ts";
 import { startS3 } from "../emulators/s3/start-s3.ts";
 import { withSavedPorts } from "./data-folder/state-files.ts";
 import { localConfig } from "./local-config.ts";

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { isGeneratedSlot } from "../../../schemas/catalogue/slots.ts";
-import type { NominationInput } from "./nominate.ts";
+import { isGeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
+import type { NominationInput } from "./steps/nominate.ts";
 import type { DossierFile } from "./sample-documents.ts";
 
 const DemoNominee = z.object({

@@ -2,12 +2,12 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { pollUntil, signedInBrowser } from "./browser.ts";
 import { waitForPublishedDecision, type DemoOutput } from "./collect-output.ts";
 import { demoReviewerFor, demoUsers } from "./demo-users.ts";
-import { uploadAndWaitForChecks } from "./nominate.ts";
+import { uploadAndWaitForChecks } from "./steps/nominate.ts";
 import { readDemoNominees } from "./nominees.ts";
-import { waitForReviewPath } from "./reviews.ts";
+import { waitForReviewPath } from "./steps/reviews.ts";
 import { readSampleDossier } from "./sample-documents.ts";
 import type { ScenarioContext } from "./scenario.ts";
-import { draftDecision, signByMail } from "./sign.ts";
+import { draftDecision, signByMail } from "./steps/sign.ts";
 
 const season = "dot-xuat-2022";
 const award = "MERIT_CHAIR";

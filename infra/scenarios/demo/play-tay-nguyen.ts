@@ -5,16 +5,16 @@ import {
   demoNominationId,
   uploadAndWaitForChecks,
   submitNomination,
-} from "./nominate.ts";
+} from "./steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "./nominees.ts";
 import { readSampleDossier } from "./sample-documents.ts";
-import { answerObjection, fileObjection } from "./objections.ts";
+import { answerObjection, fileObjection } from "./steps/objections.ts";
 import type { ScenarioContext } from "./scenario.ts";
 import { appraisalFieldsFor, crossCheckByMail, uploadScoringScale } from "./score.ts";
-import { reviewByMail } from "./reviews.ts";
-import { signByMail } from "./sign.ts";
-import { castByMail, openSession, demoSessionId } from "./vote.ts";
-import { issueSubmissionByMail } from "./submission.ts";
+import { reviewByMail } from "./steps/reviews.ts";
+import { signByMail } from "./steps/sign.ts";
+import { castByMail, openSession, demoSessionId } from "./steps/vote.ts";
+import { issueSubmissionByMail } from "./steps/submission.ts";
 
 const season = "co-thi-dua-2022";
 const award = "FLAG_VCA";

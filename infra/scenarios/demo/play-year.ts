@@ -3,7 +3,7 @@ import { readDemoNominees } from "./nominees.ts";
 import { playTayNguyen, type TayNguyenResult } from "./play-tay-nguyen.ts";
 import type { ScenarioContext } from "./scenario.ts";
 import { uploadScoringScale } from "./score.ts";
-import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./register.ts";
+import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./steps/register.ts";
 
 /** When the demo year starts, in epoch milliseconds: Monday 10 January 2022, 08:30 in Vietnam. */
 export const demoYearStartMs = Date.parse("2022-01-10T01:30:00Z");

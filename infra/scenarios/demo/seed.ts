@@ -10,15 +10,15 @@ import {
   uploadFiles,
   waitForFileChecks,
   submitNomination,
-} from "./nominate.ts";
+} from "./steps/nominate.ts";
 import { type DemoNominee, buildNominationInput, readDemoNominees } from "./nominees.ts";
-import { fileObjection } from "./objections.ts";
+import { fileObjection } from "./steps/objections.ts";
 import { readSampleDossier } from "./sample-documents.ts";
 import type { ScenarioContext } from "./scenario.ts";
-import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./register.ts";
+import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./steps/register.ts";
 import { crossCheckByMail, uploadScoringScale } from "./score.ts";
-import { reviewByMail } from "./reviews.ts";
-import { draftDecision, signByMail } from "./sign.ts";
+import { reviewByMail } from "./steps/reviews.ts";
+import { draftDecision, signByMail } from "./steps/sign.ts";
 
 const flagSeason = "co-thi-dua-2022";
 const meritSeason = "bang-khen-2022";

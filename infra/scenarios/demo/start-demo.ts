@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { basename, dirname, join } from "node:path";
-import { registryLayoutVersion } from "../../../schemas/registry-file.ts";
+import { registryLayoutVersion } from "../../../schemas/registry/registry-file.ts";
 import { parseJsonFile } from "../../../schemas/values/decode-text.ts";
 import type { Host } from "../../local/host/host.ts";
 import { readTextFile, writeFileAtomically } from "../../local/host/data-folder/state-files.ts";

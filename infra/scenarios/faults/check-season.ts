@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { VerifyRecordOutput } from "../../../schemas/verification.ts";
+import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
 import { createAwsCaller } from "../../local/aws-call.ts";
 import { readDemoNominees } from "../demo/nominees.ts";
 import type { Host } from "../../local/host/host.ts";

@@ -5,11 +5,11 @@ import { replaceArgument, restoreBackup } from "../../local/host/backup/restore-
 import { writeSendingState } from "../../local/host/backup/sending-state.ts";
 import { createBrowser, pollUntil } from "../demo/browser.ts";
 import { demoReviewerFor, demoUsers } from "../demo/demo-users.ts";
-import { completeDossier, draftNomination, submitNomination } from "../demo/nominate.ts";
+import { completeDossier, draftNomination, submitNomination } from "../demo/steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "../demo/nominees.ts";
-import { reviewByMail } from "../demo/reviews.ts";
+import { reviewByMail } from "../demo/steps/reviews.ts";
 import { readSampleDossier } from "../demo/sample-documents.ts";
-import { draftDecision, signByMail } from "../demo/sign.ts";
+import { draftDecision, signByMail } from "../demo/steps/sign.ts";
 import { startHost, type Host } from "../../local/host/host.ts";
 import { findOnDesk, listFiredAlarms } from "./naming.ts";
 import { only } from "./scenes.ts";

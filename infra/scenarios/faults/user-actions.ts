@@ -1,5 +1,5 @@
 import { demoUsers } from "../demo/demo-users.ts";
-import { demoNominationId } from "../demo/nominate.ts";
+import { demoNominationId } from "../demo/steps/nominate.ts";
 import { readDemoNominees } from "../demo/nominees.ts";
 import type { Host } from "../../local/host/host.ts";
 import { signInAgain } from "./naming.ts";

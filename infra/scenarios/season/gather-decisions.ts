@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 import { awards, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { VerifyRecordOutput } from "../../../schemas/verification.ts";
+import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
 import { signedInBrowser, pollUntil } from "../demo/browser.ts";
 import { verifyOnRunningHost } from "../../local/host/verification-host.ts";
 import type { AwardFigure } from "./award-table.ts";

@@ -1,5 +1,5 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { demoNominationId } from "../demo/nominate.ts";
+import { demoNominationId } from "../demo/steps/nominate.ts";
 import type { AwardFigure } from "./award-table.ts";
 import {
   allianceAsNominator,

@@ -7,12 +7,12 @@ import {
   submitNomination,
   type NominationInput,
   uploadFiles,
-} from "../demo/nominate.ts";
+} from "../demo/steps/nominate.ts";
 import { type DossierFile, readSampleDocuments } from "../demo/sample-documents.ts";
 import type { ScenarioContext } from "../demo/scenario.ts";
-import { reviewAll } from "../demo/reviews.ts";
-import { signByLink } from "../demo/sign.ts";
-import { castByLink, openSession } from "../demo/vote.ts";
+import { reviewAll } from "../demo/steps/reviews.ts";
+import { signByLink } from "../demo/steps/sign.ts";
+import { castByLink, openSession } from "../demo/steps/vote.ts";
 import { allianceUsers, type EmulationGroups, nationalUsers } from "./clusters.ts";
 import {
   seasonRounds,

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { publishedAwardCounts } from "../../../schemas/catalogue/published-award-counts.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/reports/published-award-counts.ts";
 import { exitIfHelpAsked } from "../../command-help.ts";
 import { workFolder } from "../../installation.ts";
 import { describeError } from "../../local/errors.ts";

@@ -2,16 +2,16 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Host } from "../../local/host/host-types.ts";
 import { createBrowser, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
-import { submitNomination } from "../demo/nominate.ts";
-import { reviewByLink } from "../demo/reviews.ts";
+import { submitNomination } from "../demo/steps/nominate.ts";
+import { reviewByLink } from "../demo/steps/reviews.ts";
 import { crossCheckByMail } from "../demo/score.ts";
-import { draftDecision, signByLink } from "../demo/sign.ts";
-import { castByLink, castByMail, demoSessionId, openSession } from "../demo/vote.ts";
+import { draftDecision, signByLink } from "../demo/steps/sign.ts";
+import { castByLink, castByMail, demoSessionId, openSession } from "../demo/steps/vote.ts";
 import { actors, type Progress, readProgress, type StepName, waitForNextStep } from "./progress.ts";
 import { findStepMail, sessionTitle } from "./step-mail.ts";
 import { closeTourSeason, correctTourDossier, draftTourDossier } from "./tour-dossier.ts";
 import { tourAward, tourNomineeId, type TourRun } from "./tour-run.ts";
-import { issueSubmissionByMail } from "../demo/submission.ts";
+import { issueSubmissionByMail } from "../demo/steps/submission.ts";
 
 /* Everything here goes through the product's own pages and emailed links, as other people would. */
 

@@ -1,8 +1,12 @@
 import { PDFDocument } from "pdf-lib";
-import type { ReturnReason } from "../../../schemas/nomination.ts";
+import type { ReturnReason } from "../../../schemas/nominations/nomination.ts";
 import { dayBefore, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Host } from "../../local/host/host-types.ts";
-import { draftNomination, type NominationInput, uploadAndWaitForChecks } from "../demo/nominate.ts";
+import {
+  draftNomination,
+  type NominationInput,
+  uploadAndWaitForChecks,
+} from "../demo/steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "../demo/nominees.ts";
 import { type DossierFile, readSampleDossier } from "../demo/sample-documents.ts";
 import { uploadScoringScale } from "../demo/score.ts";

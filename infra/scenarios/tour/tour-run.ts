@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { readCookie } from "../../local/host/gateway/request-language.ts";
-import { demoNominationId } from "../demo/nominate.ts";
+import { demoNominationId } from "../demo/steps/nominate.ts";
 
 export const tourPath = "/_local/tour";
 export const tourNomineeId = "htx-van-tai-dien-hong";

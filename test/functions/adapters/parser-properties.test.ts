@@ -11,7 +11,7 @@ import {
   readZipEntry,
 } from "../../../functions/adapters/inspection/zip-entries.ts";
 import { peopleTable } from "../../../functions/nominations/people-list/people-sheet.rules.ts";
-import { FileInspection } from "../../../schemas/inspection.ts";
+import { FileInspection } from "../../../schemas/files/inspection.ts";
 import { aSheet, uploadTable, writeSheets } from "../platform/tables/upload-table.ts";
 import { makeJpeg, makePng } from "./inspection/make-images.ts";
 import { makeObjectStream, makePdf, makeStream } from "./inspection/make-pdf.ts";

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { deliverWebhooks } from "../../../functions/api/hooks/call-hooks.ts";
 import { parseHookUrl } from "../../../functions/api/hooks/hooks.rules.ts";
 import { manageHooks } from "../../../functions/api/hooks/manage-hooks.ts";
-import { WebhookPayload } from "../../../schemas/webhook.ts";
+import { WebhookPayload } from "../../../schemas/messaging/webhook.ts";
 import { aDraft } from "../../support/a-nomination.ts";
 import { aViewer, aSignedInRequest } from "../../support/a-request.ts";
 import { storedFixture, type StoredFixture } from "../../support/stored-fixture.ts";

@@ -6,7 +6,7 @@ import {
 } from "../../../functions/api/nomination-response.ts";
 import { showNomination } from "../../../functions/api/show-nomination.ts";
 import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { requiredFlagSlots } from "../../support/a-nomination.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";

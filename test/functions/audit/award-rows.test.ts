@@ -6,11 +6,11 @@ import {
   buildAwardKey,
   buildPastAwardWrite,
 } from "../../../functions/adapters/dynamodb/registry/registry-writes.ts";
-import { buildQrCode } from "../../../functions/adapters/pdf/qr-code.ts";
+import { buildQrCode } from "../../../functions/adapters/pdf/drawing/qr-code.ts";
 import { showAwards } from "../../../functions/decisions/unit-awards/show-awards.ts";
 import { loadDecisionVerification } from "../../../functions/decisions/verify/verification.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
-import type { PastAward } from "../../../schemas/registry.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { aPageRequest } from "../../support/a-request.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
 

@@ -15,7 +15,7 @@ import { writeAuditCheckpoint } from "../../../functions/platform/audit-checkpoi
 import { canonicalJson, chainEntries, genesisHash } from "../../../schemas/values/audit-chain.ts";
 import { tallySession } from "../../../functions/votes/count/tally-session.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
-import { SignedCheckpoint } from "../../../schemas/checkpoint.ts";
+import { SignedCheckpoint } from "../../../schemas/audit/checkpoint.ts";
 import { createVotedSession } from "../../bench/voted-session.ts";
 import { anId } from "../../support/a-session.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";

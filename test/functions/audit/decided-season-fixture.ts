@@ -8,7 +8,7 @@ import {
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { dynamoNominations } from "../../../functions/adapters/dynamodb/dynamo-nominations.ts";
+import type { dynamoNominations } from "../../../functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
 import { sha256Hex, type ItemKey } from "../../../functions/adapters/dynamodb/keys.ts";
 import { drawDecision } from "../../../functions/adapters/pdf/draw-decision.ts";
 import {
@@ -49,9 +49,9 @@ import { createAwsRequester } from "../../../infra/local/aws-call.ts";
 import { databaseGlobalKey } from "../../../infra/local/emulators/dynamodb/in-process-client.ts";
 import { startHost } from "../../../infra/local/host/host.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
-import type { BallotAnswer, VoteChoice } from "../../../schemas/session.ts";
-import { VerifyRecordOutput } from "../../../schemas/verification.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import type { BallotAnswer, VoteChoice } from "../../../schemas/votes/session.ts";
+import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
 import { stubDeps } from "../../support/stub-deps.ts";
 import { fakeOutbox } from "../../support/outbox.ts";

@@ -1,17 +1,17 @@
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import type { ItemKey } from "../../../functions/adapters/dynamodb/keys.ts";
-import { AwardRow } from "../../../functions/adapters/dynamodb/registry/dynamo-imported-awards.ts";
+import { AwardRow } from "../../../functions/adapters/dynamodb/awards/dynamo-imported-awards.ts";
 import {
   buildAwardKey,
   buildPastAwardWrite,
 } from "../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
-import { buildQrCode } from "../../../functions/adapters/pdf/qr-code.ts";
+import { buildQrCode } from "../../../functions/adapters/pdf/drawing/qr-code.ts";
 import { showAwards } from "../../../functions/decisions/unit-awards/show-awards.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
-import type { PastAward } from "../../../schemas/registry.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { aPageRequest } from "../../support/a-request.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
 

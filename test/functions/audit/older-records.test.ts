@@ -5,8 +5,8 @@ import { verifyCheckpoints } from "../../../functions/audit/verify/verify-checkp
 import { genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
 import { hashNominationRecords } from "../../../schemas/rules/record-hashes.rules.ts";
 import { legacyOpeningDigest } from "../../../functions/votes/count/check-ballots.rules.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { aDraft } from "../../support/a-nomination.ts";
 import { anId, aSession } from "../../support/a-session.ts";
 import { stubDeps } from "../../support/stub-deps.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { NotFound } from "../../../functions/platform/pure/errors.ts";
 import { resolveLink } from "../../../functions/auth/resolve-link.ts";
-import type { Link } from "../../../schemas/link.ts";
-import type { PersonRole } from "../../../schemas/registry.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { stubDeps } from "../../support/stub-deps.ts";
 

@@ -3,7 +3,7 @@ import { recordAnswerAndResume } from "../../../functions/nominations/routing/an
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { DecisionApproval, Decision } from "../../../schemas/decision.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { aNominationInStage, stageRecordFor } from "../../support/a-nomination.ts";
 import { anId } from "../../support/a-session.ts";
 import type { DatabaseInterceptor } from "../../support/embedded-stores.ts";

@@ -9,7 +9,7 @@ import { publishDecision } from "../../../functions/decisions/issue/publish-deci
 import { escalateSignature } from "../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../functions/decisions/sign/sign-decision.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { anId } from "../../support/a-session.ts";
 import { freezeAsDesk, unfreezeAsDesk } from "../../support/freezing.ts";
 import { signedInAs } from "../../support/sample-registry.ts";

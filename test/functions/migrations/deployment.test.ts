@@ -1,5 +1,5 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { signedFields } from "../../../functions/adapters/dynamodb/dynamo-links.ts";
+import { signedFields } from "../../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
 import { dynamoDataFormat } from "../../../functions/adapters/dynamodb/migrations/dynamo-data-format.ts";
 import { tableScanner } from "../../../functions/adapters/dynamodb/migrations/scan-table.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
@@ -15,7 +15,7 @@ import {
   type MigrationSource,
 } from "../../../infra/aws/constructs/data-migration.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
-import { Link } from "../../../schemas/link.ts";
+import { Link } from "../../../schemas/auth/link.ts";
 import {
   currentDataFormat,
   FormatMarker,

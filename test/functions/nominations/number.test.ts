@@ -4,7 +4,7 @@ import {
   parseDecisionNumber,
   parseYear,
   verifyPath,
-} from "../../../schemas/rules/decision-number.rules.ts";
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 
 describe("the number of a decision", () => {
   it.each([

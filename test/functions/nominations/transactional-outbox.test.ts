@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
-import { MailRecord, type Mail } from "../../../schemas/mail.ts";
+import { MailRecord, type Mail } from "../../../schemas/messaging/mail.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;

@@ -9,7 +9,7 @@ import { answerObjections } from "../../../functions/objections/answer/answer-ob
 import { showNominees } from "../../../functions/objections/nominees/show-nominees.ts";
 import { objectToNominee } from "../../../functions/objections/object/object-to-nominee.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { aPageRequest, aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";

@@ -6,7 +6,7 @@ import {
   genesisHash,
   chainEvents,
 } from "../../../schemas/values/audit-chain.ts";
-import type { NewEvent } from "../../../schemas/event.ts";
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
 
 const sha256 = (text: string) => createHash("sha256").update(text).digest("hex");
 const nomination = { id: "n-0000000000000001", eventCount: 0, chainHead: genesisHash };

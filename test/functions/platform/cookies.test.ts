@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { toHttpResponse } from "../../../functions/platform/http-response.ts";
+import { toHttpResponse } from "../../../functions/platform/http/http-response.ts";
 import { parseHttpEvent } from "../../../functions/platform/request.ts";
 import { anHttpEvent } from "./an-http-event.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { navigationItemsFor } from "../../../functions/platform/site/navigation.rules.ts";
-import type { RoleName } from "../../../schemas/registry.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { aViewer } from "../../support/a-request.ts";
 
 describe("the main navigation", () => {

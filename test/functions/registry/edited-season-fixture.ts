@@ -5,7 +5,7 @@ import { approveDecision } from "../../../functions/decisions/sign/approve-decis
 import { closeNomination } from "../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../functions/nominations/stages/open-stage.ts";
 import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";
-import type { Nominee } from "../../../schemas/nomination.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { signedInAs } from "../../support/sample-registry.ts";

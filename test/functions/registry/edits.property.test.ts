@@ -8,7 +8,7 @@ import { mergeAlliances } from "../../../functions/registry/merge/merge-alliance
 import { editOrganisation } from "../../../functions/registry/organisations/edit-organisation.ts";
 import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { addSeconds, dayBefore, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { signedInAs } from "../../support/sample-registry.ts";

@@ -6,9 +6,9 @@ import { admitViewer } from "../../../functions/platform/middleware/audience.ts"
 import { audiences } from "../../../functions/platform/pure/audiences.ts";
 import { Forbidden } from "../../../functions/platform/pure/errors.ts";
 import { answerProposal } from "../../../functions/registry/second-approval/answer-proposal.ts";
-import { isDecidingRole } from "../../../schemas/rules/seat-log.rules.ts";
+import { isDecidingRole } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { RoleName } from "../../../schemas/registry.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { aSeatRequest } from "../../support/a-request.ts";
 import { type StoredFixture, storedFixture } from "../../support/stored-fixture.ts";
 import { registryFormDriver } from "./registry-forms.ts";

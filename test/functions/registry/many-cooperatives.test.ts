@@ -18,7 +18,7 @@ import { enterRegulation } from "../../../functions/registry/vote-regulations/en
 import { openSeason } from "../../../functions/registry/season/open-season.ts";
 import { showSubject } from "../../../functions/registry/show/show-subject.ts";
 import { showRegistry } from "../../../functions/registry/show/show-registry.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
 import { inProcessReadMeter, type ReadMetrics } from "../../support/read-meter.ts";

@@ -3,8 +3,8 @@ import { appointPerson } from "../../../functions/registry/appoint/appoint-perso
 import { correctPerson } from "../../../functions/registry/correct/correct-person.ts";
 import { endRole } from "../../../functions/registry/end-role/end-role.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
-import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import type { Person, PersonRole, RoleName } from "../../../schemas/registry/registry.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import type { StoredFixture } from "../../support/stored-fixture.ts";
 import { seatChangeDriver } from "./seat-change-fixture.ts";

@@ -2,7 +2,7 @@ import { answerProposal } from "../../../functions/registry/second-approval/answ
 import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
 import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { RoleName } from "../../../schemas/registry.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { aSeatRequest, aSignedInRequest } from "../../support/a-request.ts";
 import type { storedFixture } from "../../support/stored-fixture.ts";
 

@@ -3,8 +3,8 @@ import { appointPerson } from "../../../functions/registry/appoint/appoint-perso
 import { editCluster } from "../../../functions/registry/cluster/edit-cluster.ts";
 import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
-import type { RoleName } from "../../../schemas/registry.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";

@@ -3,9 +3,9 @@ import { deriveEntryCode } from "../../../functions/adapters/crypto/encrypt-ball
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { countRound } from "../../../functions/votes/count/count-round.ts";
 import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
-import type { Session } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { aCountedSession } from "../../support/a-counted-session.ts";
 import { stubDeps } from "../../support/stub-deps.ts";
 

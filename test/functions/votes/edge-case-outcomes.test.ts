@@ -5,8 +5,8 @@ import { openingMessages } from "../../../functions/votes/schedule/opening.messa
 import { findIneligibilityReason } from "../../../functions/votes/open/eligibility.rules.ts";
 import { describeResult } from "../../../functions/votes/results/results.rules.ts";
 import { sessionRule } from "../../../functions/votes/session/applicable-rule.rules.ts";
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import type { BallotAnswer, Session } from "../../../schemas/session.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { BallotAnswer, Session } from "../../../schemas/votes/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
 
 const day = "2022-10-10";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { findRecusals } from "../../../schemas/rules/current-voters.rules.ts";
+import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { aCandidate, anId } from "../../support/a-session.ts";
 

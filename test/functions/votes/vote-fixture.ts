@@ -10,8 +10,8 @@ import { loadWaitingListWithHistory } from "../../../functions/votes/session/ses
 import { askChair } from "../../../functions/votes/tie/ask-chair.ts";
 import { escalateChair } from "../../../functions/votes/tie/escalate-chair.ts";
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Season } from "../../../schemas/registry.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import { anAcceptedFile, aNominationInStage, stageRecordFor } from "../../support/a-nomination.ts";
 import { aBallotRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from "vitest";
-import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
+import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
 import { anId } from "../../support/a-session.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nomination.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { addSeconds, dayBefore, toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { deskSeat } from "../../../schemas/work/obligation.ts";

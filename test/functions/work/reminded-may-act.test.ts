@@ -31,14 +31,14 @@ import { showSubject } from "../../../functions/registry/show/show-subject.ts";
 import { nameStandIn } from "../../../functions/registry/stand-in/name-stand-in.ts";
 import { openTask } from "../../../functions/work/home/open-task.ts";
 import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
-import type { Mail } from "../../../schemas/mail.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { parsePage } from "../../support/page-reader.ts";
 import { homeFixture } from "./home/home-fixture.ts";
 import { play, seasonEvent, type SeasonEvent } from "./random-season.ts";
 import { openSessionRoute } from "../../../functions/votes/open/open-session.ts";
-import { dynamoSubmissions } from "../../../functions/adapters/dynamodb/dynamo-submissions.ts";
+import { dynamoSubmissions } from "../../../functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { loadSubmissionBlockers } from "../../../functions/nominations/eligibility/submission-blockers.ts";
 

@@ -2,9 +2,9 @@ import { demoUsers, demoReviewerFor } from "../../../infra/scenarios/demo/demo-u
 import { waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";
 import { createScenarioContext } from "../../../infra/scenarios/demo/scenario.ts";
-import { reviewByMail } from "../../../infra/scenarios/demo/reviews.ts";
+import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { createBrowser } from "../../../infra/scenarios/demo/browser.ts";
-import { openSession } from "../../../infra/scenarios/demo/vote.ts";
+import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
 import type { SeasonHost } from "../season-host.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
 import { voteByMail, type KnownBallot, type ChoicePicker } from "./ballots.ts";

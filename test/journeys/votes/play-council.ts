@@ -1,10 +1,10 @@
 import { demoUsers, demoReviewerFor } from "../../../infra/scenarios/demo/demo-users.ts";
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";
 import { createScenarioContext } from "../../../infra/scenarios/demo/scenario.ts";
-import { reviewByMail } from "../../../infra/scenarios/demo/reviews.ts";
+import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { signedInBrowser, type BrowserPage } from "../../../infra/scenarios/demo/browser.ts";
-import { openSession } from "../../../infra/scenarios/demo/vote.ts";
-import type { VoteChoice } from "../../../schemas/session.ts";
+import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
+import type { VoteChoice } from "../../../schemas/votes/session.ts";
 import type { SeasonHost } from "../season-host.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
 import { nameDeputy, loadOpinionBallot, enterWrittenOpinion } from "./absent-members.ts";

@@ -1,14 +1,14 @@
 // @module-tag full
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
-import { reviewByLink } from "../../../infra/scenarios/demo/reviews.ts";
-import { signByLink } from "../../../infra/scenarios/demo/sign.ts";
+import { reviewByLink } from "../../../infra/scenarios/demo/steps/reviews.ts";
+import { signByLink } from "../../../infra/scenarios/demo/steps/sign.ts";
 import { loadBaseRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
 import { signedInBrowser, createBrowser } from "../../../infra/scenarios/demo/browser.ts";
-import { castByLink } from "../../../infra/scenarios/demo/vote.ts";
+import { castByLink } from "../../../infra/scenarios/demo/steps/vote.ts";
 import { type Host, startHost } from "../../../infra/local/host/host.ts";
 import { currentDataFormat, formatMarkerKey } from "../../../schemas/runtime/data-format.ts";
-import { VerifyRecordOutput } from "../../../schemas/verification.ts";
+import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
 import {
   type FixtureName,
   readFormatMarker,

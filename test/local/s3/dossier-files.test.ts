@@ -5,7 +5,7 @@ import { s3DossierFiles } from "../../../functions/adapters/s3/s3-dossier-files.
 import { systemRandom } from "../../../functions/adapters/system.ts";
 import { Altered } from "../../../functions/platform/pure/errors.ts";
 import type { UploadForm } from "../../../functions/ports/files.ts";
-import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/dossier.ts";
+import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
 import { anId } from "../../support/a-session.ts";
 import { submitForm } from "./upload-form.ts";
 import { startTestStore } from "./test-store.ts";

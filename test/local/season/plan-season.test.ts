@@ -6,8 +6,8 @@ import { planSeason } from "../../../infra/scenarios/season/plan-season.ts";
 import { requiredSampleDocuments } from "../../../infra/scenarios/season/play-half-year.ts";
 import { buildSeasonRegistry } from "../../../infra/scenarios/season/season-registry.ts";
 import { awardCodes, awards } from "../../../schemas/catalogue/awards.ts";
-import { publishedAwardCounts } from "../../../schemas/catalogue/published-award-counts.ts";
-import { RegistryFile } from "../../../schemas/registry-file.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/reports/published-award-counts.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 
 const source = publishedAwardCounts.find(({ year }) => year === 2021)!;
 const division = loadGroupsOf2021("2021-04-05");

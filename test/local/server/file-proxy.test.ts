@@ -6,7 +6,7 @@ import { systemRandom } from "../../../functions/adapters/system.ts";
 import { openPublicServer } from "../../../infra/local/host/gateway/public-server.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { withFileProxy } from "../../../infra/local/host/server/file-proxy.ts";
-import { maxDossierFileBytes } from "../../../schemas/dossier.ts";
+import { maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
 import { anId } from "../../support/a-session.ts";
 import { stubS3Environment } from "../s3/stub-s3-environment.ts";
 import { startTestStore } from "../s3/test-store.ts";

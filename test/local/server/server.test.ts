@@ -11,11 +11,11 @@ import {
   signedInBrowser,
 } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
-import { submitNomination } from "../../../infra/scenarios/demo/nominate.ts";
-import { reviewByMail } from "../../../infra/scenarios/demo/reviews.ts";
-import { draftDecision, signByMail } from "../../../infra/scenarios/demo/sign.ts";
+import { submitNomination } from "../../../infra/scenarios/demo/steps/nominate.ts";
+import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
+import { draftDecision, signByMail } from "../../../infra/scenarios/demo/steps/sign.ts";
 import { demoStartMs } from "../../../infra/scenarios/demo/start-demo.ts";
-import { issueSubmissionByMail } from "../../../infra/scenarios/demo/submission.ts";
+import { issueSubmissionByMail } from "../../../infra/scenarios/demo/steps/submission.ts";
 import { createDraftNomination } from "../../journeys/create-nomination.ts";
 import { hostCommands, spawnHostProcess } from "../host/spawn-host-process.ts";
 import { createTestFolder } from "../s3/test-store.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { createExpressionCompiler } from "../../../infra/local/emulators/states/expressions.ts";
-import { compileMachineDefinition } from "../../../infra/local/emulators/states/read-definition.ts";
+import { createExpressionCompiler } from "../../../infra/local/emulators/states/language/expressions.ts";
+import { compileMachineDefinition } from "../../../infra/local/emulators/states/language/read-definition.ts";
 import { stateMachines } from "../../../workflows/definitions.ts";
 import { waitForTokenState, invokeState, finalState } from "./cases/case.ts";
 

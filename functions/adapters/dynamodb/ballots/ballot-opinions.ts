@@ -15,7 +15,7 @@ import {
   retryTransaction,
   getCancellationReasons,
 } from "./ballot-transaction.ts";
-import { buildOutboxWrites } from "../mail-outbox.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
 
 type Tables = BallotTable & { readonly workTable: string };

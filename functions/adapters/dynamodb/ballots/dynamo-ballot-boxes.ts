@@ -24,7 +24,7 @@ import {
   retryTransaction,
   getCancellationReasons,
 } from "./ballot-transaction.ts";
-import { buildOutboxWrites } from "../mail-outbox.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { ItemKey } from "../keys.ts";
 import { toTransactItem } from "../table-writes.ts";
 import { buildBoxCondition, buildMandateCondition } from "./cast-conditions.ts";

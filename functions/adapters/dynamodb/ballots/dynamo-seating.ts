@@ -8,9 +8,9 @@ import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
 import { Mandate, Succession, type BallotBox } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
-import { buildOutboxWrites } from "../mail-outbox.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
-import type { Mail } from "../../../../schemas/mail.ts";
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { SeatingStore, SeatingOutcome } from "../../../ports/ballots.ts";
 import { mapAwsError } from "../../aws-errors.ts";
 import {

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { Id } from "../../../../schemas/primitives.ts";
-import { MissedDrafts, Stall, stallKinds } from "../../../../schemas/stage.ts";
+import { MissedDrafts, Stall, stallKinds } from "../../../../schemas/nominations/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { StallStore } from "../../../ports/desk.ts";
 import { keys, indexPartitions } from "../keys.ts";

@@ -1,23 +1,23 @@
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import { Link } from "../../../../schemas/link.ts";
+import { Link } from "../../../../schemas/auth/link.ts";
 import {
   ListedNomination,
   listedNominationAttributes,
   Nomination,
-} from "../../../../schemas/nomination.ts";
-import { Session, SessionSummary } from "../../../../schemas/session.ts";
-import { StageRecord } from "../../../../schemas/stage.ts";
+} from "../../../../schemas/nominations/nomination.ts";
+import { Session, SessionSummary } from "../../../../schemas/votes/session.ts";
+import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import type { Clock } from "../../../ports/system.ts";
 import type { TaskSources } from "../../../ports/task-sources.ts";
 import { indexPartitions, keys } from "../keys.ts";
-import { dynamoEarlierAwards } from "../registry/dynamo-earlier-awards.ts";
-import { dynamoSeatChanges } from "../registry/dynamo-seat-changes.ts";
+import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
+import { dynamoSeatChanges } from "../seats/dynamo-seat-changes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { dynamoStalls } from "./dynamo-stalls.ts";
 import { passedOnPrefix, taskPartitions } from "./task-keys.ts";
 import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
-import { CampaignYear } from "../../../../schemas/pledge.ts";
+import { CampaignYear } from "../../../../schemas/registry/pledge.ts";
 
 const maxLinks = 100;
 

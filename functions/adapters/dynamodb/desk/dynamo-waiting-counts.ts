@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { Instant } from "../../../../schemas/primitives.ts";
-import { WaitingCount, WaitingTotals } from "../../../../schemas/stage.ts";
+import { WaitingCount, WaitingTotals } from "../../../../schemas/nominations/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { WaitingCountStore } from "../../../ports/desk.ts";
 import { keys } from "../keys.ts";

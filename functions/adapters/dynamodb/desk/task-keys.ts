@@ -1,8 +1,8 @@
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import { type Link, linkedTaskKinds } from "../../../../schemas/link.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
-import type { Seat } from "../../../../schemas/registry.ts";
-import type { StageRecord } from "../../../../schemas/stage.ts";
+import { type Link, linkedTaskKinds } from "../../../../schemas/auth/link.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Seat } from "../../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { indexPartitions, sha256Hex } from "../keys.ts";
 
 /** The partitions of the `byHolder` index in which a home page finds its tasks. */

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Person } from "../../../../schemas/registry.ts";
+import { Person } from "../../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { keys } from "../keys.ts";
 import { buildEmailIndexKeys } from "../registry/registry-writes.ts";

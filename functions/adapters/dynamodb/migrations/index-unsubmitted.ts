@@ -1,4 +1,4 @@
-import { Nomination } from "../../../../schemas/nomination.ts";
+import { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";

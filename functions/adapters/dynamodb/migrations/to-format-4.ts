@@ -1,9 +1,9 @@
-import { Link } from "../../../../schemas/link.ts";
-import { StageRecord } from "../../../../schemas/stage.ts";
+import { Link } from "../../../../schemas/auth/link.ts";
+import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { buildAppraisalKeys, buildRecipientKeys } from "../desk/task-keys.ts";
 import { keys } from "../keys.ts";
-import { AwardRow, signedAwardFields } from "../registry/dynamo-imported-awards.ts";
+import { AwardRow, signedAwardFields } from "../awards/dynamo-imported-awards.ts";
 import { indexNominations, type MigrationContext } from "./to-format-2.ts";
 
 /**

@@ -2,7 +2,7 @@ import { LegalChange } from "../../../../schemas/law/legal-register.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { WorkTable } from "../work-table.ts";
-import { writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { entryKeys } from "./entry-keys.ts";
 
 export const createLegalChangeMethods = (

@@ -1,15 +1,15 @@
-import { Organisation } from "../../../../schemas/registry.ts";
+import { Organisation } from "../../../../schemas/registry/registry.ts";
 import { dayBefore, toLocalDate, isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { isPendingMerger } from "../../../../schemas/rules/merger.rules.ts";
+import { isPendingMerger } from "../../../../schemas/rules/registry/merger.rules.ts";
 import type { RegistryRows, Registry } from "../../../ports/registry.ts";
 import type { SeatChangeContext } from "../../../ports/seat-log.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
-import { buildOutboxWrites } from "../mail-outbox.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildProposalWrite } from "./dynamo-seat-changes.ts";
-import { writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
+import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildEditedRowWrites } from "./edited-rows.ts";
 import { SeatListRow } from "./registry-writes.ts";
 

@@ -1,11 +1,11 @@
-import { CampaignYear, Pledge, PledgeSum } from "../../../../schemas/pledge.ts";
+import { CampaignYear, Pledge, PledgeSum } from "../../../../schemas/registry/pledge.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys, indexPartitions } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
-import { writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildEditedRowWrites } from "./edited-rows.ts";
 
 const pageSize = 100;

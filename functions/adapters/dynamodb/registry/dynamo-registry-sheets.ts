@@ -1,13 +1,16 @@
-import { SeatEvent } from "../../../../schemas/seat-change.ts";
-import { Organisation, Person, PersonRole } from "../../../../schemas/registry.ts";
+import { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
+import { Organisation, Person, PersonRole } from "../../../../schemas/registry/registry.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import { RegistryImport, type UnitWithOfficers } from "../../../../schemas/registry-sheet.ts";
+import {
+  RegistryImport,
+  type UnitWithOfficers,
+} from "../../../../schemas/registry/registry-sheet.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { RegistrySheetStore } from "../../../ports/seat-changes.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { loadSeatLogHead, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { keys, indexPartitions } from "../keys.ts";
 import { buildRoleQuery } from "./registry-writes.ts";
 import { buildSheetPartWrites, applyPendingSheetParts } from "./sheet-parts.ts";

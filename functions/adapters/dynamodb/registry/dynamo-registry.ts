@@ -6,24 +6,27 @@ import {
   PersonRole,
   Season,
   type Seat,
-} from "../../../../schemas/registry.ts";
+} from "../../../../schemas/registry/registry.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
-import { isDecidingRole, serialiseSeats } from "../../../../schemas/rules/seat-log.rules.ts";
+import {
+  isDecidingRole,
+  serialiseSeats,
+} from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { compareNames } from "../../../../schemas/values/name-order.ts";
 import type { Registry, SeatHolder } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { createJoinRequestMethods } from "./join-requests.ts";
-import { findSeatsWithNewEmail, writeWithSeatLog } from "./dynamo-seat-log.ts";
-import { buildOutboxWrites } from "../mail-outbox.ts";
+import { createJoinRequestMethods } from "../seats/join-requests.ts";
+import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { registryBatchSize, buildEditedRowWrites, keepFormerFacts } from "./edited-rows.ts";
-import { createSeatTermMethods } from "./dynamo-holdings.ts";
+import { createSeatTermMethods } from "../awards/dynamo-holdings.ts";
 import { createMergerMethods } from "./dynamo-mergers.ts";
-import { createPastAwardMethods } from "./dynamo-past-awards.ts";
+import { createPastAwardMethods } from "../awards/dynamo-past-awards.ts";
 import { createPledgeMethods } from "./dynamo-pledges.ts";
 import { createRegulationMethods } from "./dynamo-regulations.ts";
 import { createScaleMethods } from "./dynamo-scales.ts";
-import { buildProposalWrite } from "./dynamo-seat-changes.ts";
+import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
 import { type ItemKey, keys, indexPartitions } from "../keys.ts";
 import {
   buildMergerEffectWrites,
@@ -32,7 +35,7 @@ import {
   buildOrganisationWrite,
   SeatListRow,
 } from "./registry-writes.ts";
-import { searchSeatsByName, searchUnitsByName } from "./search-seats.ts";
+import { searchSeatsByName, searchUnitsByName } from "../seats/search-seats.ts";
 import { createUnitNameMethods } from "./unit-names.ts";
 import type { WorkTable } from "../work-table.ts";
 import { createLegalChangeMethods } from "./dynamo-legal-changes.ts";

@@ -1,14 +1,14 @@
-import { VoteRegulation } from "../../../../schemas/vote-regulation.ts";
+import { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { findRegulationConflict } from "../../../../schemas/rules/regulation-conflicts.rules.ts";
+import { findRegulationConflict } from "../../../../schemas/rules/votes/regulation-conflicts.rules.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
-import { buildOutboxWrites } from "../mail-outbox.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildProposalWrite } from "./dynamo-seat-changes.ts";
-import { writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
+import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 
 /**
  * Creates the registry's methods for manually entered voting regulations. A withdrawn regulation

@@ -1,11 +1,11 @@
-import { ScoringScale } from "../../../../schemas/scale.ts";
+import { ScoringScale } from "../../../../schemas/nominations/scale.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { IllegalMove, StaleWrite } from "../../../platform/pure/errors.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
-import { writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 
 /** Creates the registry's methods for scoring scales. Each cluster has one scale per year. */
 export const createScaleMethods = (

@@ -1,7 +1,7 @@
-import type { RegistryFile } from "../../../../schemas/registry-file.ts";
+import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
-import { Cluster, Organisation, Person } from "../../../../schemas/registry.ts";
-import { withFormerFacts } from "../../../../schemas/rules/former-facts.rules.ts";
+import { Cluster, Organisation, Person } from "../../../../schemas/registry/registry.ts";
+import { withFormerFacts } from "../../../../schemas/rules/registry/former-facts.rules.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import type { TableWrite } from "../table-writes.ts";

@@ -1,33 +1,41 @@
 import * as z from "zod";
-import { fairnessRules } from "../../../../schemas/catalogue/fairness-rules.ts";
-import { Objection } from "../../../../schemas/objection.ts";
+import { fairnessRules } from "../../../../schemas/catalogue/reports/fairness-rules.ts";
+import { Objection } from "../../../../schemas/nominations/objection.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import { registryLayoutVersion, type RegistryFile } from "../../../../schemas/registry-file.ts";
-import { Organisation, Person, PersonRole, RoleName } from "../../../../schemas/registry.ts";
+import {
+  registryLayoutVersion,
+  type RegistryFile,
+} from "../../../../schemas/registry/registry-file.ts";
+import {
+  Organisation,
+  Person,
+  PersonRole,
+  RoleName,
+} from "../../../../schemas/registry/registry.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import {
   mergeLoadedDecisionMaker,
   mergeLoadedPerson,
   mergeLoadedRole,
-} from "../../../../schemas/rules/merge-loaded.rules.ts";
-import { isDecidingRole } from "../../../../schemas/rules/seat-log.rules.ts";
+} from "../../../../schemas/rules/registry/merge-loaded.rules.ts";
+import { isDecidingRole } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
 import type { RegistryImporter } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
-import { signLoadedAwards } from "./dynamo-imported-awards.ts";
+import { signLoadedAwards } from "../awards/dynamo-imported-awards.ts";
 import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
 import {
   buildImportEvent,
   loadSeatEvents,
   loadSeatLogHead,
   writeWithSeatLog,
-} from "./dynamo-seat-log.ts";
+} from "../seats/dynamo-seat-log.ts";
 import { type ItemKey, keys, indexPartitions } from "../keys.ts";
-import { buildPersonNameKeys } from "../name-index.ts";
+import { buildPersonNameKeys } from "../nominations/name-index.ts";
 import { buildObjectionWrite } from "../publications.ts";
 import {
   buildSeatListWrites,

@@ -1,7 +1,7 @@
 import { Decision } from "../../../../schemas/decision.ts";
-import { ReportedNomination } from "../../../../schemas/nomination.ts";
-import type { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { Organisation, PastAward, Season } from "../../../../schemas/registry.ts";
+import { ReportedNomination } from "../../../../schemas/nominations/nomination.ts";
+import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { Organisation, PastAward, Season } from "../../../../schemas/registry/registry.ts";
 import { AwardSum, GrantSum, NominationSum } from "../../../../schemas/report-sums.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";

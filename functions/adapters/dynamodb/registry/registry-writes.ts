@@ -3,18 +3,18 @@ import {
   normaliseRegistrationNumber,
   normaliseUnitName,
 } from "../../../../schemas/values/normalise-text.ts";
-import type { RegistryFile } from "../../../../schemas/registry-file.ts";
+import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import {
   type Organisation,
   type PastAward,
   type Person,
   PersonRole,
   type RoleName,
-} from "../../../../schemas/registry.ts";
+} from "../../../../schemas/registry/registry.ts";
 import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import { isListedOrganisation, isJoinRequestPending } from "../../../platform/pure/join-status.ts";
 import { type ItemKey, keys, indexPartitions } from "../keys.ts";
-import { buildNameIndexKeys, buildPersonNameKeys } from "../name-index.ts";
+import { buildNameIndexKeys, buildPersonNameKeys } from "../nominations/name-index.ts";
 import type { TableWrite } from "../table-writes.ts";
 
 type Put = Extract<TableWrite, { readonly put: unknown }>;

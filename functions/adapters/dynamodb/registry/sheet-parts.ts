@@ -1,9 +1,12 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import * as z from "zod";
-import { RegistryImport, RegistryImportChange } from "../../../../schemas/registry-sheet.ts";
+import {
+  RegistryImport,
+  RegistryImportChange,
+} from "../../../../schemas/registry/registry-sheet.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import { buildOutboxWrites } from "../mail-outbox.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { keepFormerFacts } from "./edited-rows.ts";
 import { buildRegistryWrites } from "./registry-writes.ts";

@@ -1,4 +1,4 @@
-import { UnitName } from "../../../../schemas/registry.ts";
+import { UnitName } from "../../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
 import {
   matchesSearch,

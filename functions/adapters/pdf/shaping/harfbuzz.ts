@@ -1,6 +1,6 @@
 import { readFontFile } from "./font-files.ts";
 import { instantiateWasm, type WasmModule } from "./wasm-module.ts";
-import type { Glyph } from "../type-face.ts";
+import type { Glyph } from "../drawing/type-face.ts";
 
 /** A glyph with its advance and offsets in thousandths of the font size. */
 export type PlacedGlyph = {

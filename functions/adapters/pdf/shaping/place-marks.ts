@@ -1,4 +1,4 @@
-import type { Typeface } from "../type-face.ts";
+import type { Typeface } from "../drawing/type-face.ts";
 import type { PlacedGlyph } from "./harfbuzz.ts";
 
 /** The space between a letter and its mark, in thousandths of the font size. */

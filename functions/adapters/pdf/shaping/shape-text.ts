@@ -1,5 +1,10 @@
 import { fontCoverage } from "../../../../schemas/values/font-coverage.ts";
-import { type FontStyle, loadTypeface, parseTypeface, type Typeface } from "../type-face.ts";
+import {
+  type FontStyle,
+  loadTypeface,
+  parseTypeface,
+  type Typeface,
+} from "../drawing/type-face.ts";
 import { readFontFile } from "./font-files.ts";
 import { createShaper, type PlacedGlyph, type Shaper } from "./harfbuzz.ts";
 import { placeMarks } from "./place-marks.ts";

@@ -1,6 +1,6 @@
-import { toUtf16Hex } from "../embedded-font.ts";
-import { formatPdfNumber, type SharedPdfResources } from "../pen.ts";
-import type { FontStyle } from "../type-face.ts";
+import { toUtf16Hex } from "../drawing/embedded-font.ts";
+import { formatPdfNumber, type SharedPdfResources } from "../drawing/pen.ts";
+import type { FontStyle } from "../drawing/type-face.ts";
 import { shapeText } from "./shape-text.ts";
 import type { PlacedGlyph } from "./harfbuzz.ts";
 

@@ -6,13 +6,13 @@ import {
   requireBucket,
   requireBucketAccess,
   effectiveHeaders,
-} from "./operation-context.ts";
-import { getObject } from "./get-object.ts";
-import { listObjects, listVersions } from "./list-objects.ts";
-import { postObject } from "./post-object.ts";
+} from "./operations/operation-context.ts";
+import { getObject } from "./operations/get-object.ts";
+import { listObjects, listVersions } from "./operations/list-objects.ts";
+import { postObject } from "./operations/post-object.ts";
 import { S3Error } from "./s3-error.ts";
 import { queryValue, type S3Request } from "./s3-request.ts";
-import { copyObject, deleteObject, putObject } from "./write-objects.ts";
+import { copyObject, deleteObject, putObject } from "./operations/write-objects.ts";
 
 export type S3Deps = Omit<OperationContext, "request" | "settings" | "caller" | "payload"> & {
   readonly access: Access;

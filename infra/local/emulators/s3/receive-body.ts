@@ -1,5 +1,5 @@
 import { createByteReader, concatLimited, type BodySource } from "./body-source.ts";
-import type { OperationContext } from "./operation-context.ts";
+import type { OperationContext } from "./operations/operation-context.ts";
 import {
   type SizeLimit,
   type ClientChecksum,
@@ -9,7 +9,7 @@ import {
   type StagedUpload,
   verifyChecksum,
   verifyMd5,
-} from "./object-files.ts";
+} from "./storage/object-files.ts";
 import { S3Error } from "./s3-error.ts";
 
 /** A verified upload and the checksum that the client supplied. */

@@ -8,13 +8,13 @@ import type { Emulator } from "../emulator.ts";
 import { createEventNotifier, type OnCreated } from "./event-notifier.ts";
 import { errorResponse, writeS3Response, type S3Response } from "./s3-response.ts";
 import { drain, createBodySource, type BodySource } from "./body-source.ts";
-import type { Bucket, Buckets } from "./buckets.ts";
-import { prepareStoreFolders, removeOrphanedFiles } from "./object-files.ts";
-import { createObjectStore } from "./object-store.ts";
+import type { Bucket, Buckets } from "./storage/buckets.ts";
+import { prepareStoreFolders, removeOrphanedFiles } from "./storage/object-files.ts";
+import { createObjectStore } from "./storage/object-store.ts";
 import { corsHeaders, dispatchS3Request, type S3Deps } from "./dispatch.ts";
 import { S3Error } from "./s3-error.ts";
 import { parseS3Request } from "./s3-request.ts";
-import { createListing, openVersionIndex } from "./version-index.ts";
+import { createListing, openVersionIndex } from "./storage/version-index.ts";
 
 type Options = {
   readonly folder: string;

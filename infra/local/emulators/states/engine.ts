@@ -8,7 +8,7 @@ import type { CompiledMachine } from "./machine.ts";
 import type { TransitionContext, Transition } from "./transition.ts";
 import { nextTransition } from "./next-transition.ts";
 import { transitionAfterCall, transitionWhenDue } from "./external-transitions.ts";
-import { fromJson } from "./payload.ts";
+import { fromJson } from "./language/payload.ts";
 import type { ExecutionStore } from "./stores.ts";
 
 type EngineDeps = {

@@ -2,7 +2,7 @@ import { type StateFailure, missedHeartbeatCause } from "./errors.ts";
 import { dueAt, type Execution, type ExecutionPosition, type StateStep } from "./execution.ts";
 import type { TaskResult } from "./invoke.ts";
 import { type ExecutionEnding, historyEvents, type Transition } from "./transition.ts";
-import { exceedsPayloadLimit } from "./payload.ts";
+import { exceedsPayloadLimit } from "./language/payload.ts";
 
 type Calling = Extract<StateStep, { at: "calling" }>;
 

@@ -1,8 +1,8 @@
 import type { ExecutionPosition } from "./execution.ts";
-import type { ExpressionScope } from "./expressions.ts";
+import type { ExpressionScope } from "./language/expressions.ts";
 import type { StateExit, CompiledMachine, MachineState } from "./machine.ts";
 import { historyEvents, type Transition } from "./transition.ts";
-import { checkPayloadSize } from "./payload.ts";
+import { checkPayloadSize } from "./language/payload.ts";
 
 type LeaveStateInput = {
   readonly machine: CompiledMachine;

@@ -1,5 +1,5 @@
-import type { Retrier } from "./definition.ts";
-import type { CompiledExpression } from "./expressions.ts";
+import type { Retrier } from "./language/definition.ts";
+import type { CompiledExpression } from "./language/expressions.ts";
 
 /**
  * The Assign and Output of a state, choice rule or catcher. Both are evaluated against the old

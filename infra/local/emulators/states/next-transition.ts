@@ -1,7 +1,7 @@
 import * as z from "zod";
-import type { Retrier } from "./definition.ts";
+import type { Retrier } from "./language/definition.ts";
 import { type StateFailure, matchesError, StateError } from "./errors.ts";
-import type { CompiledExpression, ExpressionScope } from "./expressions.ts";
+import type { CompiledExpression, ExpressionScope } from "./language/expressions.ts";
 import { leaveState } from "./leave-state.ts";
 import type { ChoiceState, FailState, MachineState, WaitState } from "./machine.ts";
 import { historyEvents, type TransitionInput, type Transition } from "./transition.ts";

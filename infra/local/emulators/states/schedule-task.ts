@@ -1,11 +1,11 @@
 import * as z from "zod";
 import { type StateFailure, StateError } from "./errors.ts";
 import type { ExecutionPosition } from "./execution.ts";
-import type { CompiledExpression, ExpressionScope } from "./expressions.ts";
+import type { CompiledExpression, ExpressionScope } from "./language/expressions.ts";
 import type { TaskState } from "./machine.ts";
 import { type TransitionContext, historyEvents, type Transition } from "./transition.ts";
-import { parseMachineName } from "./operation.ts";
-import { checkPayloadSize } from "./payload.ts";
+import { parseMachineName } from "./api/operation.ts";
+import { checkPayloadSize } from "./language/payload.ts";
 
 const Seconds = z.int().min(1).max(99_999_999);
 const FunctionName = z.string().min(1);

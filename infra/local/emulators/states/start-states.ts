@@ -8,9 +8,9 @@ import type { VirtualClock } from "../../host/clock.ts";
 import { type Emulator, startLoopbackServer } from "../emulator.ts";
 import type { Execution } from "./execution.ts";
 import type { InvokeTask } from "./invoke.ts";
-import { ApiError } from "./operation.ts";
-import { fromJson } from "./payload.ts";
-import { openStatesService, type StatesService } from "./states-service.ts";
+import { ApiError } from "./api/operation.ts";
+import { fromJson } from "./language/payload.ts";
+import { openStatesService, type StatesService } from "./api/states-service.ts";
 
 type Options = {
   /** The SQLite file that stores machines, executions and histories. */

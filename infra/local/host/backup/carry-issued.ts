@@ -6,8 +6,8 @@ import * as z from "zod";
 import {
   numberClaimKey,
   parseDecisionNumber,
-} from "../../../../schemas/rules/decision-number.rules.ts";
-import { openVersionIndex } from "../../emulators/s3/version-index.ts";
+} from "../../../../schemas/rules/decisions/decision-number.rules.ts";
+import { openVersionIndex } from "../../emulators/s3/storage/version-index.ts";
 import { describeError, StartFailure } from "../../errors.ts";
 import { localConfig } from "../local-config.ts";
 import { readTextFile } from "../data-folder/state-files.ts";

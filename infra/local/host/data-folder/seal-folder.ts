@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
-import { VerifyRecordOutput } from "../../../../schemas/verification.ts";
+import { VerifyRecordOutput } from "../../../../schemas/audit/verification.ts";
 import { operator, type Access } from "../../access.ts";
 import { localConfig } from "../local-config.ts";
 import { StartFailure } from "../../errors.ts";

@@ -5,7 +5,7 @@ import {
   parseFunctionName,
   createEndpointInvoker,
 } from "../../emulators/states/invoke.ts";
-import { fromJson } from "../../emulators/states/payload.ts";
+import { fromJson } from "../../emulators/states/language/payload.ts";
 
 /**
  * Returns the task invoker for the Step Functions emulator. The product's functions run locally;

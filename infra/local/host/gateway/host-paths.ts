@@ -1,13 +1,17 @@
 import type { IncomingMessage } from "node:http";
 import type { Mailbox } from "../../emulators/mail/mailbox.ts";
 import type { Figure } from "../monitoring/figures.ts";
-import type { ExecutionInfo } from "../../emulators/states/states-service.ts";
-import { createInvokeApi, type InvokeApiDeps } from "./invoke-path.ts";
-import { createClockHandler } from "./local-clock.ts";
-import { renderExecutions } from "./local-executions.ts";
-import { renderLocalIndex } from "./local-index.ts";
-import { createMailHandler } from "./local-mail.ts";
-import { createSignInHandler, signInPageReply, type LocalSignInDeps } from "./local-sign-in.ts";
+import type { ExecutionInfo } from "../../emulators/states/api/states-service.ts";
+import { createInvokeApi, type InvokeApiDeps } from "./local-routes/invoke-path.ts";
+import { createClockHandler } from "./local-routes/local-clock.ts";
+import { renderExecutions } from "./local-routes/local-executions.ts";
+import { renderLocalIndex } from "./local-routes/local-index.ts";
+import { createMailHandler } from "./local-routes/local-mail.ts";
+import {
+  createSignInHandler,
+  signInPageReply,
+  type LocalSignInDeps,
+} from "./local-routes/local-sign-in.ts";
 import { problemReply } from "./problem.ts";
 import { jsonReply, type Reply } from "./reply.ts";
 import { readLocale } from "./request-language.ts";

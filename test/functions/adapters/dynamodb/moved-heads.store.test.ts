@@ -2,12 +2,12 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   dynamoPendingHeads,
   buildChainHeadWrite,
-} from "../../../../functions/adapters/dynamodb/dynamo-pending-heads.ts";
+} from "../../../../functions/adapters/dynamodb/nominations/dynamo-pending-heads.ts";
 import {
   dynamoWorkTable,
   type WorkTable,
 } from "../../../../functions/adapters/dynamodb/work-table.ts";
-import type { ChainHead } from "../../../../schemas/checkpoint.ts";
+import type { ChainHead } from "../../../../schemas/audit/checkpoint.ts";
 import { anId } from "../../../support/a-session.ts";
 import { startEmbeddedStores } from "../../../support/embedded-stores.ts";
 

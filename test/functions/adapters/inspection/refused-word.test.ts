@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { deflateRawSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
-import { mediaTypes } from "../../../../schemas/inspection.ts";
+import { mediaTypes } from "../../../../schemas/files/inspection.ts";
 import {
   wordDocumentXml,
   makeZip,

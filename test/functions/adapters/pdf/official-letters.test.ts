@@ -3,7 +3,7 @@ import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
 import { buildReturnNotice } from "../../../../functions/nominations/return-notice/return-notice.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
 import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
-import type { StageRecord } from "../../../../schemas/stage.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { renderPages } from "./render-pages.ts";
 import { longName } from "./sample-certificates.ts";
 import {

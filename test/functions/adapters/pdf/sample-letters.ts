@@ -3,7 +3,7 @@ import { buildSubmissionLetter } from "../../../../functions/nominations/letters
 import { buildAchievementReport } from "../../../../functions/nominations/letters/report-documents.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
 import { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
-import type { StageRecord } from "../../../../schemas/stage.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 
 const season = { kind: "annual", name: "Cờ thi đua 2022", year: 2022 } as const;

@@ -2,11 +2,11 @@ import * as mupdf from "mupdf";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import { drawPages, paginate } from "../../../../functions/adapters/pdf/draw-pages.ts";
-import { fullWidth } from "../../../../functions/adapters/pdf/measures.ts";
-import { createPdfBuilder } from "../../../../functions/adapters/pdf/pdf-builder.ts";
-import { layoutText } from "../../../../functions/adapters/pdf/text-block.ts";
-import type { FontStyle } from "../../../../functions/adapters/pdf/type-face.ts";
+import { drawPages, paginate } from "../../../../functions/adapters/pdf/layout/draw-pages.ts";
+import { fullWidth } from "../../../../functions/adapters/pdf/drawing/measures.ts";
+import { createPdfBuilder } from "../../../../functions/adapters/pdf/file/pdf-builder.ts";
+import { layoutText } from "../../../../functions/adapters/pdf/layout/text-block.ts";
+import type { FontStyle } from "../../../../functions/adapters/pdf/drawing/type-face.ts";
 import { renderPages, type RenderedChar, type RenderedPage } from "./render-pages.ts";
 import { flagDecision, vietnameseLetters } from "./sample-decisions.ts";
 

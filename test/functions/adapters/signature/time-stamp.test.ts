@@ -4,7 +4,7 @@ import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.t
 import { verifyPdfSignature } from "../../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
 import { createTimeAuthorityClient } from "../../../../functions/adapters/signature/time-authority.ts";
-import { timeStampRules } from "../../../../schemas/catalogue/time-stamp-rules.ts";
+import { timeStampRules } from "../../../../schemas/catalogue/documents/time-stamp-rules.ts";
 import { aCertificate } from "../../../support/a-certificate.ts";
 import {
   opensslResponder,

@@ -4,8 +4,8 @@ import { checkAnnouncedResults } from "../../../../functions/audit/checks/check-
 import type { NominationRecord } from "../../../../functions/audit/checks/check-nominations.rules.ts";
 import { genesisHash, chainEvents } from "../../../../schemas/values/audit-chain.ts";
 import { buildAnnouncement } from "../../../../functions/votes/announce/announcement.rules.ts";
-import type { NewEvent } from "../../../../schemas/event.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { NewEvent } from "../../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aCountedSession } from "../../../support/a-counted-session.ts";
 import { anId } from "../../../support/a-session.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { deriveEntryCode } from "../../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { checkCount } from "../../../../functions/audit/checks/check-count.rules.ts";
-import type { CandidateResult, SessionResult } from "../../../../schemas/session.ts";
+import type { CandidateResult, SessionResult } from "../../../../schemas/votes/session.ts";
 import { aCountedSession, withResultDigest } from "../../../support/a-counted-session.ts";
 
 const { session, result, ballots } = aCountedSession();

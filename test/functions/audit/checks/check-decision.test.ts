@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { checkDecision } from "../../../../functions/audit/checks/check-decision.rules.ts";
 import type { NominationRecord } from "../../../../functions/audit/checks/check-nominations.rules.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
-import type { NominationEvent } from "../../../../schemas/event.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { NominationEvent } from "../../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aCountedSession } from "../../../support/a-counted-session.ts";
 import { anId } from "../../../support/a-session.ts";
 

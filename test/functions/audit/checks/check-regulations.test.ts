@@ -7,7 +7,7 @@ import {
 } from "../../../../functions/audit/verify/verify-seats.ts";
 import { regulationLogFacts } from "../../../../functions/registry/vote-rules/regulation.rules.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import type { VoteRegulation } from "../../../../schemas/vote-regulation.ts";
+import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { aSession } from "../../../support/a-session.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
 

@@ -5,8 +5,8 @@ import { requestSignInCode } from "../../../../functions/auth/sign-in/request-si
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
 import { signInWithPasskey } from "../../../../functions/auth/sign-in/sign-in-with-passkey.ts";
 import { signOut } from "../../../../functions/auth/sign-in/sign-out.ts";
-import { createCsrfToken } from "../../../../functions/platform/authentication.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aViewer } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
 import { sampleRegistry } from "../../../support/sample-registry.ts";

@@ -12,7 +12,7 @@ import { issueDecision } from "../../../../functions/decisions/issue/issue-decis
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
-import { formatDecisionNumber } from "../../../../schemas/rules/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

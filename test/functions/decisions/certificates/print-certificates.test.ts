@@ -11,7 +11,7 @@ import type { Viewer } from "../../../../functions/platform/pure/page-context.ts
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { stubDeps } from "../../../support/stub-deps.ts";
 import { decisionFixture } from "../decision-fixture.ts";

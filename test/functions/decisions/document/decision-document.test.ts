@@ -10,11 +10,11 @@ import {
 } from "../../../../functions/nominations/letters/grant.rules.ts";
 import type { CouncilResult } from "../../../../functions/nominations/letters/bases.rules.ts";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
-import type { SigningCapacity } from "../../../../schemas/catalogue/signing-capacities.ts";
+import type { SigningCapacity } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { Awardee, Decision } from "../../../../schemas/decision.ts";
 import { DecisionDocument } from "../../../../schemas/documents/document.ts";
-import type { SeasonKind } from "../../../../schemas/registry.ts";
-import type { VoteRegulation } from "../../../../schemas/vote-regulation.ts";
+import type { SeasonKind } from "../../../../schemas/registry/registry.ts";
+import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { anId } from "../../../support/a-session.ts";
 
 const awardee = (

@@ -3,7 +3,7 @@ import { issueDecision } from "../../../../functions/decisions/issue/issue-decis
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { withdrawNomination } from "../../../../functions/desk/withdraw/withdraw-nomination.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { freezeAsDesk } from "../../../support/freezing.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";

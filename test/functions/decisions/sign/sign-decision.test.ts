@@ -5,7 +5,7 @@ import { requestSignature } from "../../../../functions/decisions/sign/request-s
 import { showDraft } from "../../../../functions/decisions/sign/show-draft.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 import { showAwardeeDossier } from "../../../../functions/decisions/sign/show-awardee-dossier.ts";
 

@@ -3,8 +3,8 @@ import { showDecision } from "../../../../functions/decisions/status/show-decisi
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { decisionFixture } from "../decision-fixture.ts";

@@ -8,7 +8,7 @@ import { verifyDecision } from "../../../../functions/decisions/verify/verify-de
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
-import { describeDocumentData } from "../../../../schemas/rules/produced-document.rules.ts";
+import { describeDocumentData } from "../../../../schemas/rules/decisions/produced-document.rules.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 

@@ -5,7 +5,7 @@ import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-ta
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";

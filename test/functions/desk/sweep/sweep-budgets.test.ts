@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { buildOutboxWrites } from "../../../../functions/adapters/dynamodb/mail-outbox.ts";
+import { buildOutboxWrites } from "../../../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { kmsRecordSigner } from "../../../../functions/adapters/kms/kms-record-signing.ts";
 import { sesMailer } from "../../../../functions/adapters/ses/ses-mailer.ts";
@@ -8,7 +8,7 @@ import { createSweep, stepBudgetSeconds } from "../../../../functions/desk/sweep
 import { manifest } from "../../../../functions/manifest.ts";
 import type { Mailer } from "../../../../functions/ports/mail.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import type { Mail } from "../../../../schemas/mail.ts";
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { anId } from "../../../support/a-session.ts";
 import { captureLog } from "../../../support/captured-log.ts";

@@ -4,7 +4,7 @@ import {
   parseWorkerCounts,
 } from "../../../../functions/nominations/report-content/reported-figures.rules.ts";
 import { awardCodes, awards } from "../../../../schemas/catalogue/awards.ts";
-import { getReportOutline } from "../../../../schemas/catalogue/outlines.ts";
+import { getReportOutline } from "../../../../schemas/catalogue/documents/outlines.ts";
 
 it("every report outline asks for achievements and has no duplicate question", () => {
   for (const code of awardCodes) {

@@ -5,8 +5,8 @@ import { describeNomination } from "../../../../functions/nominations/achievemen
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "../../../../functions/nominations/submit/submit-nomination.ts";
-import { FactName } from "../../../../schemas/assisted-writing.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { FactName } from "../../../../schemas/nominations/assisted-writing.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { anAcceptedFile, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -3,8 +3,8 @@ import {
   buildChecklist,
   findDossierGaps,
 } from "../../../../functions/nominations/dossier/checklist.rules.ts";
-import type { DossierFile } from "../../../../schemas/dossier.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { DossierFile } from "../../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aDraft, anAcceptedFile, requiredFlagSlots } from "../../../support/a-nomination.ts";
 
 const flagDraft = aDraft({ achievements: "Doanh thu tăng 20 %" });

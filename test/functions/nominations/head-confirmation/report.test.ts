@@ -7,7 +7,7 @@ import { collectFiles } from "../../../../functions/nominations/documents/collec
 import { manageReportConfirmation } from "../../../../functions/nominations/head-confirmation/manage-report-confirmation.ts";
 import { confirmReport } from "../../../../functions/nominations/head-confirmation/confirm-report.ts";
 import { unitHeadForm } from "../../../../functions/nominations/head-confirmation/unit-head.rules.ts";
-import type { Organisation } from "../../../../schemas/registry.ts";
+import type { Organisation } from "../../../../schemas/registry/registry.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

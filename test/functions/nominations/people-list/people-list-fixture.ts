@@ -6,7 +6,7 @@ import { peopleColumns } from "../../../../functions/nominations/people-list/peo
 import { nominationIdForRow } from "../../../../functions/nominations/dossier/people-list.rules.ts";
 import { uploadPeopleList } from "../../../../functions/nominations/people-list/upload-people-list.ts";
 import type { Deps } from "../../../../functions/ports/deps.ts";
-import type { NominationDetails } from "../../../../schemas/nomination.ts";
+import type { NominationDetails } from "../../../../schemas/nominations/nomination.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";

@@ -4,7 +4,7 @@ import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossi
 import { prepareSubmission } from "../../../../functions/nominations/province-submission/prepare-submission.ts";
 import { prepareForm } from "../../../../functions/nominations/province-submission/submission-forms.rules.ts";
 import { planStageRoute } from "../../../../functions/nominations/routing/routes.rules.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { parsePage } from "../../../support/page-reader.ts";

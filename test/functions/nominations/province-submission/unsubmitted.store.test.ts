@@ -1,13 +1,13 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { dynamoSubmissions } from "../../../../functions/adapters/dynamodb/dynamo-submissions.ts";
+import { dynamoSubmissions } from "../../../../functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { indexUnsubmitted } from "../../../../functions/adapters/dynamodb/migrations/index-unsubmitted.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { prepareSubmission } from "../../../../functions/nominations/province-submission/prepare-submission.ts";
 import { planStageRoute } from "../../../../functions/nominations/routing/routes.rules.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { type Nomination, ReportedNomination } from "../../../../schemas/nomination.ts";
+import { type Nomination, ReportedNomination } from "../../../../schemas/nominations/nomination.ts";
 import { maxSubmissionEntries } from "../../../../schemas/submissions/province-submission.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aPageRequest } from "../../../support/a-request.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts";
-import { dynamoMailRecords } from "../../../../functions/adapters/dynamodb/dynamo-mail-records.ts";
+import { dynamoMailRecords } from "../../../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
 import { answerForOffice } from "../../../../functions/nominations/questions/answer-for-office.ts";

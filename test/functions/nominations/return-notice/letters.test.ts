@@ -2,8 +2,11 @@ import { describe, expect, it } from "vitest";
 import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import { printReturnNotice } from "../../../../functions/nominations/return-notice/print-return-notice.ts";
-import { type NamedRecord, withFormerFacts } from "../../../../schemas/rules/former-facts.rules.ts";
-import type { StageRecord } from "../../../../schemas/stage.ts";
+import {
+  type NamedRecord,
+  withFormerFacts,
+} from "../../../../schemas/rules/registry/former-facts.rules.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";

@@ -5,7 +5,7 @@ import { redirectReviewedFile } from "../../../../functions/nominations/review/r
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
 import { buildReviewPath } from "../../../../functions/nominations/waiting/waiting.rules.ts";
-import { linkTokenPlaceholder } from "../../../../schemas/mail.ts";
+import { linkTokenPlaceholder } from "../../../../schemas/messaging/mail.ts";
 import { aReviewRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";

@@ -7,8 +7,8 @@ import { toStageOutcome } from "../../../../functions/nominations/review/review.
 import { awaitRevision } from "../../../../functions/nominations/stages/await-revision.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { buildSubmission } from "../../../../functions/nominations/routing/submission.rules.ts";
-import type { AcceptedFile } from "../../../../schemas/dossier.ts";
-import type { Nomination, ReturnReason } from "../../../../schemas/nomination.ts";
+import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
+import type { Nomination, ReturnReason } from "../../../../schemas/nominations/nomination.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -5,7 +5,7 @@ import { isFrozen } from "../../../../functions/nominations/eligibility/freeze.r
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { submitDossier } from "../../../../functions/nominations/routing/submit-dossier.ts";
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
-import type { PersonRole } from "../../../../schemas/registry.ts";
+import type { PersonRole } from "../../../../schemas/registry/registry.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

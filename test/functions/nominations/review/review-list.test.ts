@@ -5,7 +5,7 @@ import { reviewPeopleList } from "../../../../functions/nominations/review/revie
 import { buildReviewPath } from "../../../../functions/nominations/waiting/waiting.rules.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";

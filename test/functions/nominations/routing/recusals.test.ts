@@ -5,8 +5,8 @@ import { remindHolder } from "../../../../functions/desk/remind/remind-holder.ts
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import type { RoleName } from "../../../../schemas/registry.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";

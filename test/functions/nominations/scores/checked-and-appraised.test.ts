@@ -6,7 +6,7 @@ import { pickCrossChecker } from "../../../../functions/nominations/scoring/scor
 import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
 import { buildScoreCheckMails } from "../../../../functions/nominations/stages/score-check-mails.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aReviewRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { stubDeps } from "../../../support/stub-deps.ts";

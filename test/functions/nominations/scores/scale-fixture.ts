@@ -1,5 +1,5 @@
 import type { Deps } from "../../../../functions/ports/deps.ts";
-import type { Criterion } from "../../../../schemas/scale.ts";
+import type { Criterion } from "../../../../schemas/nominations/scale.ts";
 
 const aCriterion = (id: string, name: string, maxPoints: number): Criterion => ({
   id,

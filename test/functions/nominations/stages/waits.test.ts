@@ -4,8 +4,8 @@ import { awaitRevision } from "../../../../functions/nominations/stages/await-re
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { escalateStage } from "../../../../functions/nominations/stages/escalate-stage.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
-import type { StageOutcome } from "../../../../schemas/nomination.ts";
-import type { StageRecord } from "../../../../schemas/stage.ts";
+import type { StageOutcome } from "../../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { withEveryFault } from "../../../support/fault-injection.ts";

@@ -7,8 +7,8 @@ import {
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
 import { awardCodes } from "../../../../schemas/catalogue/awards.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { OrganisationKind, type Season } from "../../../../schemas/registry.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { OrganisationKind, type Season } from "../../../../schemas/registry/registry.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

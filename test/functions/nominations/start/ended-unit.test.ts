@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "../../../../functions/nominations/submit/submit-nomination.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";

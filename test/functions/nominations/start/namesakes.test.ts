@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { loadPastAwards } from "../../../../functions/nominations/eligibility/past-awards.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
-import { distinguishNamesakes } from "../../../../schemas/rules/namesakes.rules.ts";
+import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { aBallotRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";

@@ -5,7 +5,7 @@ import { reassignStage } from "../../../../functions/desk/reassign/reassign-stag
 import { remindHolder } from "../../../../functions/desk/remind/remind-holder.ts";
 import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
 import { escalateStage } from "../../../../functions/nominations/stages/escalate-stage.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";

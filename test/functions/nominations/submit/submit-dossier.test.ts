@@ -3,7 +3,7 @@ import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { withdrawDossier } from "../../../../functions/desk/withdraw/withdraw-nomination.ts";
 import { hashDossier } from "../../../../functions/nominations/routing/submission.rules.ts";
 import { submitDossier } from "../../../../functions/nominations/routing/submit-dossier.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aDraft, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";

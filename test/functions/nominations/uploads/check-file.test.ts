@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
 import type { FileInspector } from "../../../../functions/ports/files.ts";
-import type { FileInspection } from "../../../../schemas/inspection.ts";
+import type { FileInspection } from "../../../../schemas/files/inspection.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { RadioGroup } from "../../../../functions/platform/components/choices.tsx";
+import { RadioGroup } from "../../../../functions/platform/components/forms/choices.tsx";
 import {
   CheckboxField,
   SelectField,
   TextArea,
   TextField,
-} from "../../../../functions/platform/components/field.tsx";
+} from "../../../../functions/platform/components/forms/field.tsx";
 
 const html = (markup: { toString: () => string }) => markup.toString();
 const errors = [

@@ -1,9 +1,9 @@
 import type { Child } from "hono/jsx";
 import { describe, expect, it } from "vitest";
-import { ConfirmStep } from "../../../../functions/platform/components/confirm-step.tsx";
+import { ConfirmStep } from "../../../../functions/platform/components/forms/confirm-step.tsx";
 import { DataTable } from "../../../../functions/platform/components/data-table.tsx";
-import { ErrorSummary } from "../../../../functions/platform/components/field.tsx";
-import { FileRow } from "../../../../functions/platform/components/file-list.tsx";
+import { ErrorSummary } from "../../../../functions/platform/components/forms/field.tsx";
+import { FileRow } from "../../../../functions/platform/components/documents/file-list.tsx";
 import { StageTrack } from "../../../../functions/platform/components/stage-track.tsx";
 import { StateTag } from "../../../../functions/platform/components/state-tag.tsx";
 import { SummaryList } from "../../../../functions/platform/components/summary-list.tsx";

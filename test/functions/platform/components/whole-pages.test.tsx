@@ -3,7 +3,7 @@ import { Layout } from "../../../../functions/platform/components/layout.tsx";
 import { ProblemPage, type Problem } from "../../../../functions/platform/problem.page.tsx";
 import { HomePage } from "../../../../functions/platform/site/home.page.tsx";
 import { LinkProblemPage } from "../../../../functions/auth/link-problem.page.tsx";
-import { LinkVoidReason } from "../../../../schemas/link.ts";
+import { LinkVoidReason } from "../../../../schemas/auth/link.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 
 const html = (markup: { toString: () => string }) => markup.toString();

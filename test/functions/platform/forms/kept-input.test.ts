@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { createCsrfToken } from "../../../../functions/platform/authentication.ts";
+import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
 import { page } from "../../../../functions/platform/page.ts";
 import { StaleWrite, Unavailable } from "../../../../functions/platform/pure/errors.ts";
 import { seeOther } from "../../../../functions/platform/reply.ts";

@@ -9,7 +9,7 @@ import { readSheetRows } from "../../../../functions/registry/sheet/read-sheet.r
 import { buildLookups } from "../../../../functions/registry/sheet/sheet-lookups.rules.ts";
 import { registryMessages } from "../../../../functions/registry/editing/registry.messages.ts";
 import shipped from "../../../../schemas/data/registry.json" with { type: "json" };
-import { isRegistrationNumber } from "../../../../schemas/rules/duplicate-unit.rules.ts";
+import { isRegistrationNumber } from "../../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { aSheet, uploadTable, writeSheets } from "./upload-table.ts";
 
 const heads = ["Họ và tên", "Chức vụ, đơn vị công tác", "Tóm tắt thành tích"];

@@ -4,8 +4,8 @@ import { appointPerson } from "../../../../functions/registry/appoint/appoint-pe
 import { verifySeats } from "../../../../functions/audit/verify/verify-seats.ts";
 import { Forbidden } from "../../../../functions/platform/pure/errors.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import type { RoleName } from "../../../../schemas/registry.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";

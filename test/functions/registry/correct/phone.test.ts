@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
 import { registryFormDriver } from "../registry-forms.ts";
 

@@ -3,9 +3,9 @@ import { answerProposal } from "../../../../functions/registry/second-approval/a
 import { endRole } from "../../../../functions/registry/end-role/end-role.ts";
 import { vacancyAfterLeaving } from "../../../../functions/registry/end-role/end-role.rules.ts";
 import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts";
-import { seatsInLog } from "../../../../schemas/rules/seat-log.rules.ts";
+import { seatsInLog } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import type { RoleName } from "../../../../schemas/registry.ts";
+import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";

@@ -4,7 +4,7 @@ import { reviewDossier } from "../../../../functions/nominations/review/review-d
 import { handOverRole } from "../../../../functions/registry/hand-over/hand-over-role.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";

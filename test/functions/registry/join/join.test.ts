@@ -10,7 +10,7 @@ import { verifyJoinCode } from "../../../../functions/registry/join/verify-join-
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
 import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { aPageRequest, aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loadRegistry } from "../../../../functions/registry/load/load-registry.ts";
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { sampleRegistry } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { editCluster } from "../../../../functions/registry/cluster/edit-cluster.ts";
 import { handOverRole } from "../../../../functions/registry/hand-over/hand-over-role.ts";
 import { editOrganisation } from "../../../../functions/registry/organisations/edit-organisation.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { Season } from "../../../../schemas/registry.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { Season } from "../../../../schemas/registry/registry.ts";
 import { sampleRegistry } from "../../../support/sample-registry.ts";
 
 const [season] = sampleRegistry.seasons;

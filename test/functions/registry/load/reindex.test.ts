@@ -3,10 +3,10 @@ import { indexPartitions, keys } from "../../../../functions/adapters/dynamodb/k
 import { buildSeatKey } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
-import { searchSeatsByName } from "../../../../functions/adapters/dynamodb/registry/search-seats.ts";
+import { searchSeatsByName } from "../../../../functions/adapters/dynamodb/seats/search-seats.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeEach(async () => {

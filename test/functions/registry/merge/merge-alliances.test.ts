@@ -3,7 +3,7 @@ import { mergeAlliances } from "../../../../functions/registry/merge/merge-allia
 import { undoMerger } from "../../../../functions/registry/merge/undo-merger.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
 import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";

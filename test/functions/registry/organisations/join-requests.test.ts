@@ -5,7 +5,7 @@ import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-ta
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";

@@ -7,8 +7,8 @@ import { showRegistry } from "../../../../functions/registry/show/show-registry.
 import type { Deps } from "../../../../functions/ports/deps.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { type Mail, MailRecord } from "../../../../schemas/mail.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { type Mail, MailRecord } from "../../../../schemas/messaging/mail.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";

@@ -3,7 +3,7 @@ import { answerProposal } from "../../../../functions/registry/second-approval/a
 import { saveCorrection } from "../../../../functions/registry/people/correct-record.ts";
 import { handOverSeat } from "../../../../functions/registry/seats/hand-over-seat.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { actorFromSeat } from "../../../../functions/platform/pure/permissions.ts";
 import { aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";

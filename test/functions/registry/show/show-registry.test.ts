@@ -2,7 +2,7 @@ import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { showSubject } from "../../../../functions/registry/show/show-subject.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";

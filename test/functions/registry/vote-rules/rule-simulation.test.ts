@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { findResultDifferences } from "../../../../functions/registry/vote-rules/rule-simulation.rules.ts";
-import type { Session } from "../../../../schemas/session.ts";
-import type { RuleChange, VoteRegulation } from "../../../../schemas/vote-regulation.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import type { RuleChange, VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { aSession } from "../../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";
 

@@ -6,7 +6,7 @@ import { parseFairnessPeriod } from "../../../../functions/reports/fairness/peri
 import { loadFairnessData } from "../../../../functions/reports/fairness/show-report.ts";
 import { awardSumKey } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { anId } from "../../../support/a-session.ts";
 import { agreeTo, voteFixture } from "../../votes/vote-fixture.ts";
 

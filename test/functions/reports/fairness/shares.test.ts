@@ -14,8 +14,11 @@ import {
   nominationSumDeltas,
   aggregateNominations,
 } from "../../../../schemas/rules/fairness-sums.rules.ts";
-import { cooperativeShare } from "../../../../schemas/catalogue/fairness-rules.ts";
-import type { NominationEnding, ReportedNomination } from "../../../../schemas/nomination.ts";
+import { cooperativeShare } from "../../../../schemas/catalogue/reports/fairness-rules.ts";
+import type {
+  NominationEnding,
+  ReportedNomination,
+} from "../../../../schemas/nominations/nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 
 describe("rounded percentages", () => {

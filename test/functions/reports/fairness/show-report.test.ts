@@ -7,7 +7,7 @@ import {
   showFairnessReport,
 } from "../../../../functions/reports/fairness/show-report.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
-import type { RoleName } from "../../../../schemas/registry.ts";
+import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { fairnessFixture } from "./five-years-of-flags.ts";

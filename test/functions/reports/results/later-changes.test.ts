@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { clusterAfterMergers } from "../../../../functions/registry/units/mergers.rules.ts";
 import { buildResultsReport } from "../../../../functions/reports/results/results.rules.ts";
 import type { Amendment, Decision } from "../../../../schemas/decision.ts";
-import { type Cluster, Organisation } from "../../../../schemas/registry.ts";
+import { type Cluster, Organisation } from "../../../../schemas/registry/registry.ts";
 import { GrantSum } from "../../../../schemas/report-sums.ts";
-import { successorsOn } from "../../../../schemas/rules/successors.rules.ts";
+import { successorsOn } from "../../../../schemas/rules/registry/successors.rules.ts";
 import { anId } from "../../../support/a-session.ts";
 import type { StoredFixture } from "../../../support/stored-fixture.ts";
 import {

@@ -6,8 +6,8 @@ import { grantSumKey } from "../../../../schemas/rules/result-sums.rules.ts";
 import { loadResultsReport } from "../../../../functions/reports/results/show-results.ts";
 import { formatResultsProse } from "../../../../functions/reports/results/results-prose.rules.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import type { StageOutcome } from "../../../../schemas/nomination.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import type { StageOutcome } from "../../../../schemas/nominations/nomination.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { anId } from "../../../support/a-session.ts";
 import { voteFixture } from "../../votes/vote-fixture.ts";
 

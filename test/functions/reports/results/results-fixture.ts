@@ -9,11 +9,11 @@ import {
   planSeason,
 } from "../../../../infra/scenarios/season/plan-season.ts";
 import { buildSeasonRegistry } from "../../../../infra/scenarios/season/season-registry.ts";
-import { publishedAwardCounts } from "../../../../schemas/catalogue/published-award-counts.ts";
+import { publishedAwardCounts } from "../../../../schemas/catalogue/reports/published-award-counts.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import type { RoleName } from "../../../../schemas/registry.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { aViewer, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";

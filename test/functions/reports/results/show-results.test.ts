@@ -3,7 +3,7 @@ import * as mupdf from "mupdf";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
-import type { RoleName } from "../../../../schemas/registry.ts";
+import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import type { StoredFixture } from "../../../support/stored-fixture.ts";

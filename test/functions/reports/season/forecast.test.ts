@@ -4,7 +4,7 @@ import {
   type StageHistory,
 } from "../../../../functions/reports/season/forecast.rules.ts";
 import { topLateHolders } from "../../../../functions/reports/season/season.rules.ts";
-import type { WaitingCount } from "../../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../../schemas/nominations/stage.ts";
 import { simulateHalfYear } from "./half-year.ts";
 
 const pastAnswers = (allianceId: string, inTime: number, late: number): StageHistory => ({

@@ -6,10 +6,10 @@ import {
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { isWorkingDay } from "../../../../schemas/values/working-days.ts";
 import type { StageHistory } from "../../../../functions/reports/season/forecast.rules.ts";
-import { publishedAwardCounts } from "../../../../schemas/catalogue/published-award-counts.ts";
+import { publishedAwardCounts } from "../../../../schemas/catalogue/reports/published-award-counts.ts";
 import { getStageRule, type StageName } from "../../../../schemas/catalogue/stages.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import type { WaitingCount } from "../../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../../schemas/nominations/stage.ts";
 
 /** One nomination's wait at one stage. Days are indexes into `workingDays`. */
 type Wait = {

@@ -5,7 +5,7 @@ import { htmlReply } from "../../../../functions/platform/reply.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { SeasonPage } from "../../../../functions/reports/season/season.page.tsx";
 import { showSeason } from "../../../../functions/reports/season/show-season.ts";
-import type { RoleName } from "../../../../schemas/registry.ts";
+import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { aViewer, aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { BallotPage } from "../../../../functions/votes/ballot/ballot.page.tsx";
-import { createCsrfToken } from "../../../../functions/platform/authentication.ts";
+import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
 import {
   ballotForm,
   type BallotPaper,

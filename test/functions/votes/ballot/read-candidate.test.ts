@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Altered, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { hashDossier } from "../../../../functions/nominations/routing/submission.rules.ts";
 import { showCandidateDossier } from "../../../../functions/votes/ballot/show-candidate-dossier.ts";
-import type { AcceptedFile } from "../../../../schemas/dossier.ts";
+import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { stubDeps } from "../../../support/stub-deps.ts";

@@ -2,12 +2,15 @@ import { describe, expect, it } from "vitest";
 import { resolveVoteRule } from "../../../../functions/votes/session/applicable-rule.rules.ts";
 import { remainingFlagPlaces } from "../../../../functions/votes/schedule/places.rules.ts";
 import { finalResults, findFinalTie } from "../../../../functions/votes/results/results.rules.ts";
-import { freePlacesInRound, roundPlacePools } from "../../../../schemas/rules/rounds.rules.ts";
+import {
+  freePlacesInRound,
+  roundPlacePools,
+} from "../../../../schemas/rules/votes/rounds.rules.ts";
 import { toFormInput } from "../../../../functions/platform/forms/form.rules.ts";
 import { chairMessages } from "../../../../functions/votes/tie/chair.messages.ts";
 import { tieBreakForm } from "../../../../functions/votes/tie/chair.rules.ts";
-import type { Session } from "../../../../schemas/session.ts";
-import type { VoteRule } from "../../../../schemas/vote-rule.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import type { VoteRule } from "../../../../schemas/votes/vote-rule.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";
 

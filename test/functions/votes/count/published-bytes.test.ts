@@ -6,12 +6,12 @@ import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write
 import { buildFairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
 import { FairnessReportPage } from "../../../../functions/reports/fairness/report-fairness.page.tsx";
 import { buildFairnessWorkbook } from "../../../../functions/reports/fairness/report-workbook.rules.ts";
-import { compareVotesWithScores } from "../../../../schemas/rules/votes-and-scores.rules.ts";
+import { compareVotesWithScores } from "../../../../schemas/rules/votes/votes-and-scores.rules.ts";
 import { SessionPage } from "../../../../functions/votes/status/session.page.tsx";
 import { ReceiptStatusPage } from "../../../../functions/votes/receipts/receipts.page.tsx";
 import { getReceiptStatus } from "../../../../functions/votes/receipts/receipts.rules.ts";
 import type { Ballot } from "../../../../schemas/ballots/ballot.ts";
-import type { Session } from "../../../../schemas/session.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { announceInOrder, sampleCastOrder } from "../announced-in-order.ts";
 
 const pageContext = { language: "vi" as const, path: "/", csrfToken: "nonce", mock: true };

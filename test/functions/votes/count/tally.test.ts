@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { tallyRound } from "../../../../functions/votes/results/tally.rules.ts";
-import type { VoteChoice, Session } from "../../../../schemas/session.ts";
+import type { VoteChoice, Session } from "../../../../schemas/votes/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
 
 const day = "2022-10-16";

@@ -5,7 +5,7 @@ import { boxKeys } from "../../../../functions/adapters/dynamodb/ballots/ballot-
 import { countRound } from "../../../../functions/votes/count/count-round.ts";
 import { buildMinutesRound } from "../../../../functions/votes/minutes/minutes-results.rules.ts";
 import type { EncryptedBallot } from "../../../../schemas/ballots/ballot-box.ts";
-import type { Session } from "../../../../schemas/session.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { createVotedSession } from "../../../bench/voted-session.ts";
 import { stubDeps } from "../../../support/stub-deps.ts";
 import { anId } from "../../../support/a-session.ts";

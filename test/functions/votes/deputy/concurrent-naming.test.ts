@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { nameDeputy } from "../../../../functions/votes/deputy/give-mandate.ts";
-import { sessionRules } from "../../../../schemas/catalogue/session-rules.ts";
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
 import { anId } from "../../../support/a-session.ts";
 import { voteFixture } from "../vote-fixture.ts";
 

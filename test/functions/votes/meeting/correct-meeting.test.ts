@@ -3,7 +3,7 @@ import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { correctMeeting } from "../../../../functions/votes/meeting/correct-meeting.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
 import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
-import { sessionOpeningDigest } from "../../../../schemas/rules/session-digests.rules.ts";
+import { sessionOpeningDigest } from "../../../../schemas/rules/votes/session-digests.rules.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";

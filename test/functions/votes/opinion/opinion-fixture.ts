@@ -5,7 +5,7 @@ import { enterOpinionRoute } from "../../../../functions/votes/opinion/enter-opi
 import { listOpinions } from "../../../../functions/votes/opinion/list-opinions.ts";
 import { showOwnOpinion } from "../../../../functions/votes/opinion/show-own-opinion.ts";
 import type { DossierFileStore } from "../../../../functions/ports/files.ts";
-import type { FileInspection } from "../../../../schemas/inspection.ts";
+import type { FileInspection } from "../../../../schemas/files/inspection.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import type { voteFixture } from "../vote-fixture.ts";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { checkReceipt } from "../../../../functions/votes/receipts/check-receipt.ts";
-import type { Session } from "../../../../schemas/session.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { stubDeps } from "../../../support/stub-deps.ts";

@@ -5,9 +5,9 @@ import {
   resolveSessionRules,
   sessionRule,
 } from "../../../../functions/votes/session/applicable-rule.rules.ts";
-import { sessionOpeningDigest } from "../../../../schemas/rules/session-digests.rules.ts";
-import { Session } from "../../../../schemas/session.ts";
-import type { VoteRegulation } from "../../../../schemas/vote-regulation.ts";
+import { sessionOpeningDigest } from "../../../../schemas/rules/votes/session-digests.rules.ts";
+import { Session } from "../../../../schemas/votes/session.ts";
+import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { aSession } from "../../../support/a-session.ts";
 
 const council = { body: "council" } as const;

@@ -2,8 +2,8 @@ import { startDecision } from "../../../../functions/decisions/draft/start-decis
 import { showHome } from "../../../../functions/work/home/show-home.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../../schemas/nomination.ts";
-import type { Seat } from "../../../../schemas/registry.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Seat } from "../../../../schemas/registry/registry.ts";
 import { aNominationInStage, stageRecordFor } from "../../../support/a-nomination.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { signedInAs } from "../../../support/sample-registry.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { homeFixture } from "./home-fixture.ts";
 import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
 import { runWorkSource } from "../../../support/work-sources.ts";

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { listSessions } from "../../../../functions/votes/status/list-sessions.ts";
 import { showSession } from "../../../../functions/votes/status/show-session.ts";
 import { resendBallotLink } from "../../../../functions/votes/session-actions/resend-ballot-link.ts";
-import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest, aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";

@@ -1,0 +1,80 @@
+import { earlierAwardDigest } from "../../../../schemas/earlier-awards/earlier-award.rules.ts";
+import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
+import type { EarlierAwardStore } from "../../../ports/earlier-awards.ts";
+import type { Clock } from "../../../ports/system.ts";
+import { sha256Hex } from "../keys.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import { entryKeys } from "../registry/entry-keys.ts";
+
+const Owner = EarlierAward.pick({ organisationId: true });
+
+const eventKinds = {
+  draft: "award-entered",
+  waiting: "award-entered",
+  confirmed: "award-confirmed",
+  refused: "award-refused",
+  withdrawn: "award-withdrawn",
+} as const;
+
+/** Creates the store of entered earlier awards. They are in no index or sum that a report reads. */
+export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwardStore => ({
+  find: async (id) => {
+    const owner = await table.get(Owner, entryKeys.earlierAwardOwner(id));
+    return owner && table.get(EarlierAward, entryKeys.earlierAward(owner.organisationId, id));
+  },
+  listByOrganisation: (organisationId) => {
+    const { PK: partition, SK: prefix } = entryKeys.earlierAward(organisationId, "");
+    return table.queryAll(EarlierAward, { partition, prefix });
+  },
+  listByState: (state, limit) =>
+    table.queryAll(
+      EarlierAward,
+      {
+        index: "byQueue",
+        partition: entryKeys.queueOfEarlierAwards(state),
+      },
+      limit,
+    ),
+  save: async (entry, logged) => {
+    if (!logged) {
+      await table.write(buildWrites(entry));
+      return;
+    }
+    const { actor, facts, mails = [], precondition } = logged;
+    const at = clock.now();
+    const digest = earlierAwardDigest(entry, sha256Hex);
+    const change = {
+      event: {
+        kind: eventKinds[entry.state],
+        at,
+        actor,
+        facts: { ...facts, entry: entry.id, digest },
+      },
+      writes: [...buildWrites(entry), ...buildOutboxWrites(mails, at)],
+    };
+    await writeWithSeatLog(table, () => Promise.resolve(change), precondition);
+  },
+});
+
+const buildWrites = (entry: EarlierAward): TableWrite[] => {
+  const { id, organisationId, state, version, entered, sent = entered } = entry;
+  const queue = (state === "waiting" || state === "confirmed") && {
+    queuePK: entryKeys.queueOfEarlierAwards(state),
+    queueSK: `${sent.at}#${id}`,
+  };
+  const put = {
+    ...entryKeys.earlierAward(organisationId, id),
+    ...queue,
+    ...entry,
+    version: version + 1,
+  };
+  return version === 0
+    ? [
+        { put, when: "absent" },
+        { put: { ...entryKeys.earlierAwardOwner(id), organisationId }, when: "absent" },
+      ]
+    : [{ put, when: { version } }];
+};

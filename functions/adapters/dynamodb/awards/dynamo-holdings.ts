@@ -1,0 +1,93 @@
+import { Person, PersonRole } from "../../../../schemas/registry/registry.ts";
+import { IllegalMove } from "../../../platform/pure/errors.ts";
+import {
+  isDecidingRole,
+  serialiseSeats,
+} from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import type { Registry } from "../../../ports/registry.ts";
+import type { SeatChangeContext } from "../../../ports/seat-log.ts";
+import type { Clock } from "../../../ports/system.ts";
+import { keys } from "../keys.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import type { WorkTable } from "../work-table.ts";
+import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
+import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import { buildSeatKey, buildPersonWrite, buildSeatWrites } from "../registry/registry-writes.ts";
+
+/** Creates the registry's methods that end a seat holder's term, with or without a successor. */
+export const createSeatTermMethods = (
+  table: WorkTable,
+  clock: Clock,
+): Pick<Registry, "endSeat" | "handOverSeat"> => {
+  const findPerson = (id: string) => table.get(Person, keys.person(id));
+
+  return {
+    handOverSeat: (
+      from,
+      to,
+      successor,
+      { actor, facts, proposal, mails, precondition } = systemContext,
+    ) =>
+      writeWithSeatLog(
+        table,
+        async () => {
+          const stored = await table.get(PersonRole, keys.seat(from, from.from, from.personId));
+          if (stored?.until !== undefined && stored.until < to.from)
+            throw new IllegalMove(
+              `Seat ${from.role} at ${from.organisationId} was already handed over`,
+            );
+          const predecessor = isDecidingRole(to.role) ? await findPerson(from.personId) : undefined;
+          const seats = predecessor && [
+            { ...from, email: predecessor.email },
+            { ...to, email: successor.email },
+          ];
+          return {
+            event: {
+              kind: "passed",
+              at: clock.now(),
+              actor,
+              facts: { ...facts, ...(seats && { seats: serialiseSeats(seats) }) },
+            },
+            writes: [
+              ...buildSeatWrites(from),
+              ...buildSeatWrites(to),
+              buildPersonWrite(successor),
+              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildOutboxWrites(mails ?? [], clock.now()),
+            ],
+          };
+        },
+        precondition,
+      ),
+    endSeat: (seat, { actor, facts, proposal, mails = [], precondition }) =>
+      writeWithSeatLog(
+        table,
+        async () => {
+          const stored = await table.get(PersonRole, buildSeatKey(seat));
+          const { until = "" } = seat;
+          if (!stored || (stored.until !== undefined && stored.until <= until))
+            throw new IllegalMove(
+              `Seat ${seat.role} at ${seat.organisationId} was not found or has already ended`,
+            );
+          const holder = isDecidingRole(seat.role) ? await findPerson(seat.personId) : undefined;
+          const seats = holder && serialiseSeats([{ ...seat, email: holder.email }]);
+          return {
+            event: {
+              kind: "ended",
+              at: clock.now(),
+              actor,
+              facts: { ...facts, ...(seats !== undefined && { seats }) },
+            },
+            writes: [
+              ...buildSeatWrites(seat),
+              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildOutboxWrites(mails, clock.now()),
+            ],
+          };
+        },
+        precondition,
+      ),
+  };
+};
+
+const systemContext: SeatChangeContext = { actor: { kind: "system" }, facts: {} };

@@ -1,0 +1,60 @@
+import * as z from "zod";
+import { toPastAward } from "../../../../schemas/earlier-awards/earlier-award.rules.ts";
+import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
+import { Organisation, PastAward } from "../../../../schemas/registry/registry.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import { aggregateAwards } from "../../../../schemas/rules/fairness-sums.rules.ts";
+import type { Registry } from "../../../ports/registry.ts";
+import { keys } from "../keys.ts";
+import { buildAwardSumWrite } from "../report-sums.ts";
+import type { WorkTable } from "../work-table.ts";
+import { buildAwardKey, buildPastAwardWrite } from "../registry/registry-writes.ts";
+
+/** A damaged entry must fail to parse, not pass for a past award, so those have no `state`. */
+const HistoryRow = z.union([EarlierAward, PastAward.extend({ state: z.never().optional() })]);
+
+/** Awards per transaction. Each may also update one total. */
+const batchSize = 50;
+
+export const createPastAwardMethods = (
+  table: WorkTable,
+): Pick<Registry, "listPastAwards" | "recordAwards"> => {
+  const recordBatch = async (awards: readonly PastAward[]): Promise<void> => {
+    const ids = awards.map(({ organisationId }) => organisationId);
+    const [existing, organisations] = await Promise.all([
+      table.getMany(PastAward, awards.map(buildAwardKey)),
+      table.getMany(Organisation, ids.map(keys.organisation)),
+    ]);
+    const existingKeys = new Set(existing.map(serialiseKey));
+    const isNew = (award: PastAward) => !existingKeys.has(serialiseKey(award));
+    await table.write([
+      ...awards.map((award) => ({
+        ...buildPastAwardWrite({ ...award, decidedHere: true }),
+        ...(isNew(award) && { when: "absent" as const }),
+      })),
+      ...aggregateAwards(awards.filter(isNew), organisations).map(buildAwardSumWrite),
+    ]);
+  };
+
+  return {
+    listPastAwards: async (organisationId) => {
+      const partition = keys.organisation(organisationId).PK;
+      const rows = await table.queryAll(HistoryRow, { partition, prefix: "AWARD" });
+      return rows.flatMap((row) => {
+        if (row.state === undefined) return [row];
+        return row.state === "confirmed" ? [toPastAward(row)] : [];
+      });
+    },
+    recordAwards: async (awards) => {
+      const uniqueAwards = [
+        ...new Map(awards.map((award) => [serialiseKey(award), award])).values(),
+      ];
+      for (let start = 0; start < uniqueAwards.length; start += batchSize) {
+        await retryOnConflict(() => recordBatch(uniqueAwards.slice(start, start + batchSize)));
+      }
+    },
+  };
+};
+
+const serialiseKey = (award: PastAward): string => canonicalJson(buildAwardKey(award));

@@ -1,0 +1,178 @@
+import * as z from "zod";
+import { Link, type LinkVoidReason, type NewLink } from "../../../../schemas/auth/link.ts";
+import { Digest } from "../../../../schemas/primitives.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../../schemas/messaging/mail.ts";
+import type { LinkStore } from "../../../ports/auth.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { buildRecipientKeys } from "../desk/task-keys.ts";
+import { sha256Hex, keys } from "../keys.ts";
+import type { RecordVerifier, RecordSigner } from "../../kms/kms-record-signing.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+
+const SubjectLinkRow = z.object({
+  hash: Digest,
+  personId: z.string(),
+  purpose: z.string(),
+  /** The email that the link was created for. Older rows lack it. */
+  mailId: z.string().optional(),
+});
+
+const buildRevokeWrite = (hash: string, reason: LinkVoidReason): TableWrite => ({
+  at: keys.link(hash),
+  set: { void: reason },
+  when: "present",
+});
+
+/** The signed fields of a link: everything except its revocation and the signature itself. */
+export const signedFields = ({ void: _void, stamp: _stamp, ...link }: Link): object => link;
+
+/** Returns the email with its link placeholder replaced by the secret token or code. */
+export const insertMailSecret = (mail: Mail, secret: string): Mail => ({
+  ...mail,
+  text: mail.text.replaceAll(linkTokenPlaceholder, secret),
+  html: mail.html.replaceAll(linkTokenPlaceholder, secret),
+});
+
+/**
+ * An email with its link inserted, and the writes that revoke older links once it has been sent.
+ */
+type PreparedMail = { readonly mail: Mail; readonly revocations: TableWrite[] };
+
+export type LinkIssuerDeps = Pick<Deps, "clock" | "random"> & { readonly stamp: RecordSigner };
+
+/**
+ * Creates the link for an email that is about to be sent. The returned writes revoke the person's
+ * older links for the same subject and purpose; apply them only after sending, so that a failed
+ * email does not cost the recipient a working link. Returns undefined if a newer link was issued
+ * while this email was queued.
+ */
+export const issueMailLink = async (
+  table: WorkTable,
+  deps: LinkIssuerDeps,
+  mail: Mail,
+  writtenAt = deps.clock.now(),
+): Promise<PreparedMail | undefined> => {
+  const { link } = mail;
+  if (!link) return { mail, revocations: [] };
+  const { subjectId, purpose, personId } = link;
+  const rows = await listSubjectLinks(table, subjectId, { purpose, personId });
+  // If an earlier attempt to send this email was interrupted, either copy may arrive, so both links
+  // stay valid.
+  const earlier = rows.filter(({ mailId }) => mailId !== mail.id);
+  const links = await Promise.all(earlier.map(({ hash }) => table.get(Link, keys.link(hash))));
+  const unrevoked = links.flatMap((candidate) => (candidate && !candidate.void ? [candidate] : []));
+  if (
+    unrevoked.some(
+      (candidate) => candidate.issuedAt > writtenAt && candidate.occasion >= link.occasion,
+    )
+  ) {
+    return undefined;
+  }
+  // Bind the link to the address that it is sent to, not to the one in the queued link data.
+  const token = await storeLink(table, deps, { ...link, email: mail.to.email }, mail.id);
+  return {
+    mail: insertMailSecret(mail, token),
+    revocations: (mail.keepsLinks ? [] : unrevoked)
+      .toSorted((candidate, other) => (candidate.issuedAt < other.issuedAt ? 1 : -1))
+      // Keep the previous review link valid: the reviewer may be reading a dossier when the daily
+      // email is sent.
+      .slice(purpose === "review" ? 1 : 0)
+      .map((candidate) => buildRevokeWrite(candidate.hash, "resent")),
+  };
+};
+
+/** Stores a signed link and returns its token, which is stored nowhere. */
+export async function storeLink(
+  table: WorkTable,
+  { clock, random, stamp }: LinkIssuerDeps,
+  link: NewLink,
+  mailId?: string,
+): Promise<string> {
+  const { subjectId, purpose, personId } = link;
+  const token = random.token();
+  const hash = sha256Hex(token);
+  const newLink = { ...link, hash, issuedAt: clock.now() };
+  await table.write([
+    {
+      put: {
+        ...keys.subjectLink(subjectId, purpose, personId, hash),
+        hash,
+        personId,
+        purpose,
+        mailId,
+      },
+    },
+    {
+      put: {
+        ...keys.link(hash),
+        ...buildRecipientKeys(newLink),
+        ...newLink,
+        stamp: await stamp(signedFields(newLink)),
+      },
+      when: "absent",
+    },
+  ]);
+  return token;
+}
+
+/** Lists a subject's link rows, optionally filtered by person and purpose. */
+const listSubjectLinks = async (
+  table: WorkTable,
+  subjectId: string,
+  filter: NonNullable<Parameters<LinkStore["revoke"]>[2]>,
+) => {
+  const rows = await table.queryAll(SubjectLinkRow, { partition: `LINKS#${subjectId}` });
+  return rows.filter(
+    ({ personId, purpose }) =>
+      (filter.personId === undefined || filter.personId === personId) &&
+      (filter.purpose === undefined || filter.purpose === purpose),
+  );
+};
+
+/** DynamoDB's limit on items per transaction. */
+const maxTransactionItems = 100;
+
+/**
+ * Creates the DynamoDB link store. Links are keyed by token hash, and also listed under their
+ * subject so that they can be revoked together.
+ */
+export const dynamoLinks = (
+  table: WorkTable,
+  loadVerifier: () => Promise<RecordVerifier>,
+): LinkStore => {
+  const isAuthentic = async (link: Link, hash: string): Promise<boolean> =>
+    link.hash === hash && (await loadVerifier())(signedFields(link), link.stamp ?? "");
+  const listUnrevoked = async (
+    subjectId: string,
+    filter: NonNullable<Parameters<LinkStore["revoke"]>[2]>,
+  ): Promise<Link[]> => {
+    const rows = await listSubjectLinks(table, subjectId, filter);
+    const links = await table.getMany(
+      Link,
+      rows.map(({ hash }) => keys.link(hash)),
+    );
+    return links.filter((link) => link.void === undefined);
+  };
+  return {
+    find: async (token) => {
+      const hash = sha256Hex(token);
+      const link = await table.get(Link, keys.link(hash));
+      return link?.stamp === undefined || (await isAuthentic(link, hash)) ? link : undefined;
+    },
+
+    listUnrevoked: async (subjectId, purpose) => {
+      const links = await listUnrevoked(subjectId, { purpose });
+      const authentic = await Promise.all(links.map((link) => isAuthentic(link, link.hash)));
+      return links.filter((_link, index) => authentic[index]);
+    },
+
+    revoke: async (subjectId, reason, filter = {}) => {
+      const toRevoke = await listUnrevoked(subjectId, filter);
+      for (let index = 0; index < toRevoke.length; index += maxTransactionItems) {
+        const batch = toRevoke.slice(index, index + maxTransactionItems);
+        await table.write(batch.map(({ hash }) => buildRevokeWrite(hash, reason)));
+      }
+    },
+  };
+};

@@ -1,0 +1,109 @@
+import { MailRecord } from "../../../../schemas/messaging/mail.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import type { MailRecordStore } from "../../../ports/mail.ts";
+import { buildMailItem } from "./mail-outbox.ts";
+import { keys, indexPartitions } from "../keys.ts";
+import type { WorkTable } from "../work-table.ts";
+import { listDeskAlerts } from "../desk/desk-alerts.ts";
+
+const UndeliveredRow = MailRecord.pick({
+  id: true,
+  personId: true,
+  name: true,
+  about: true,
+  at: true,
+  state: true,
+  failure: true,
+});
+const QueuedRow = MailRecord.pick({ at: true }).partial();
+const RecipientRow = MailRecord.pick({ personId: true });
+
+/** Kept low because queued records include the email body. */
+const maxQueuedMails = 50;
+/** Held emails are marked as delivered in one transaction, which limits their number. */
+const maxHeldMails = 90;
+
+export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
+  listBySubject: createListBySubject(table),
+  listUndelivered: async (now) => {
+    const [undelivered, late] = await Promise.all([
+      listDeskAlerts(table, UndeliveredRow, "MAIL"),
+      listDelayed(table, now),
+    ]);
+    // Each of these emails has at most one subject.
+    return Map.groupBy([...undelivered, ...late.items], ({ about }) => about[0] ?? "");
+  },
+  listDelayed: (now, cursor) => listDelayed(table, now, cursor),
+  findOldestUnsentTime: async () => {
+    const query = { index: "byDue", partition: indexPartitions.dueOf("MAILS") } as const;
+    // An unreadable row, which the sweep reports, must not hide the others.
+    const rows = await table.queryAll(
+      QueuedRow,
+      { ...query, projection: ["id", "at"] },
+      maxQueuedMails,
+    );
+    return rows.find(({ at }) => at !== undefined)?.at;
+  },
+  resolveBounces: async () => {
+    const undelivered = (await listDeskAlerts(table, UndeliveredRow, "MAIL")).filter(
+      ({ state }) => state === "bounced",
+    );
+    const resolvedKeys = await mapInBatches(undelivered, async ({ id, personId, about, at }) => {
+      const later = await mapInBatches([...about, personId], createListBySubject(table));
+      const isResolved = later
+        .flat()
+        .some((mail) => mail.personId === personId && mail.state === "sent" && mail.at > at);
+      return isResolved ? [keys.mail(id)] : [];
+    });
+    const records = await table.getMany(MailRecord, resolvedKeys.flat());
+    await mapInBatches(records, (record) =>
+      table.write([{ put: buildMailItem({ ...record, madeGood: true }) }]),
+    );
+  },
+  listHeldForDigest: (personId) =>
+    table.queryAll(
+      MailRecord,
+      { index: "byDue", partition: indexPartitions.dueOf("NEWS"), prefix: `${personId}#` },
+      maxHeldMails,
+    ),
+  listDigestRecipients: async () => {
+    const heldQuery = {
+      index: "byDue",
+      partition: indexPartitions.dueOf("NEWS"),
+      projection: ["personId"],
+    } as const;
+    const listed = await table.queryAll(RecipientRow, heldQuery);
+    return [...new Set(listed.map(({ personId }) => personId))];
+  },
+  findMany: (mailIds) => table.getMany(MailRecord, mailIds.map(keys.mail)),
+  markBounced: async (mailId, failure) => {
+    const found = await table.get(MailRecord, keys.mail(mailId));
+    if (!found) return undefined;
+    // A bounce can arrive before the sender has recorded the email as sent.
+    const { waiting: _waiting, ...fields } = found;
+    const record = { ...fields, state: "bounced" as const, ...(failure && { failure }) };
+    await table.write([{ put: buildMailItem(record) }]);
+    return record;
+  },
+});
+
+const createListBySubject =
+  (table: WorkTable): MailRecordStore["listBySubject"] =>
+  (subjectId) =>
+    table.queryAll(MailRecord, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfMailAbout(subjectId),
+    });
+
+async function listDelayed(table: WorkTable, now: Instant, cursor?: string) {
+  const { items, next } = await table.query(UndeliveredRow, {
+    index: "byDue",
+    partition: indexPartitions.dueOf("MAILS"),
+    limit: maxQueuedMails,
+    cursor,
+  });
+  const late = items.filter(({ at }) => addSeconds(at, 3_600) <= now);
+  return { items: late, ...(next !== undefined && late.length === items.length && { next }) };
+}

@@ -1,0 +1,51 @@
+import type { Mail, MailRecord } from "../../../../schemas/messaging/mail.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { keys, indexPartitions } from "../keys.ts";
+import type { TableWrite } from "../table-writes.ts";
+
+/**
+ * Builds the outbox record of an unsent email. It holds the whole email except the link token,
+ * which is created when sending.
+ */
+export const buildPendingMailRecord = (mail: Mail, at: Instant): MailRecord => ({
+  id: mail.id,
+  kind: mail.kind,
+  personId: mail.to.personId,
+  name: mail.to.name,
+  subject: mail.subject,
+  about: mail.about,
+  at: mail.notBefore ?? at,
+  state: "pending",
+  waiting: mail,
+});
+
+/**
+ * Builds the DynamoDB item for an email record, indexed by subject and, where applicable, as queued
+ * or undelivered.
+ */
+export const buildMailItem = (record: MailRecord) => {
+  const about = record.about.length === 1 ? record.about[0] : undefined;
+  return {
+    ...keys.mail(record.id),
+    ...(about !== undefined && {
+      placePK: indexPartitions.placeOfMailAbout(about),
+      placeSK: `${record.at}#${record.id}`,
+    }),
+    ...(record.waiting && {
+      duePK: indexPartitions.dueOf(record.waiting.mayWait ? "NEWS" : "MAILS"),
+      dueSK: `${record.waiting.mayWait ? `${record.personId}#` : ""}${record.at}#${record.id}`,
+    }),
+    ...(((record.state === "bounced" && !record.madeGood) || record.kind === "review-recused") && {
+      holderPK: indexPartitions.holderOfDeskAlerts(),
+      holderSK: `${record.at}#${record.id}`,
+    }),
+    ...record,
+  };
+};
+
+/**
+ * Builds the writes that queue emails, to include in the same transaction as the change that they
+ * announce.
+ */
+export const buildOutboxWrites = (mails: readonly Mail[], at: Instant): TableWrite[] =>
+  mails.map((mail) => ({ put: buildMailItem(buildPendingMailRecord(mail, at)) }));

@@ -1,0 +1,233 @@
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import type { Decision } from "../../../../schemas/decision.ts";
+import { DossierVersion } from "../../../../schemas/files/dossier.ts";
+import {
+  listedNominationAttributes,
+  ListedNomination,
+  Nomination,
+} from "../../../../schemas/nominations/nomination.ts";
+import { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import { chainEvents } from "../../../../schemas/values/audit-chain.ts";
+import { awaitsVote } from "../../../../schemas/rules/registry/cluster.rules.ts";
+import { hashNominationRecords } from "../../../../schemas/rules/record-hashes.rules.ts";
+import { QueuedReview } from "../../../../schemas/work/queued-review.ts";
+import type { NominationStore } from "../../../ports/nominations.ts";
+import {
+  awaitedSeat,
+  buildAppraisalKeys,
+  buildQueueSortKey,
+  draftPartition,
+} from "../desk/task-keys.ts";
+import { createDossierRowMethods } from "./dossier-rows.ts";
+import { buildChangeFeedKeys } from "../dynamo-changes.ts";
+import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
+import { sha256Hex, keys, indexPartitions } from "../keys.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { createListCreatedSince, createListByOwner } from "./owner-nominations.ts";
+import { createOpenNominationMethods, buildDueSortKey } from "./open-nominations.ts";
+import {
+  buildObjectionWrite,
+  createPublicationMethods,
+  buildPublicationWrites,
+} from "../publications.ts";
+import { buildReportWrites } from "../report-rows.ts";
+import { buildStageSumWrites } from "../report-sums.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+
+const pageSize = 50;
+
+/**
+ * Builds a nomination's index keys: always by owner, and by holder, stage queue and due date while
+ * it is open.
+ */
+export const buildIndexKeys = (nomination: Nomination) => ({
+  placePK: indexPartitions.placeOfOwner(nomination.ownerId),
+  placeSK: `${nomination.createdAt}#${nomination.id}`,
+  ...(nomination.state !== "closed" &&
+    nomination.holder && {
+      holderPK: indexPartitions.holderOfSeat(
+        awaitedSeat(nomination, nomination.holder),
+        awaitsVote(nomination),
+      ),
+      holderSK: buildQueueSortKey(nomination, nomination.holder),
+      duePK: indexPartitions.dueOfNomination(nomination.id),
+      dueSK: buildDueSortKey(nomination),
+    }),
+  ...(nomination.state === "draft" && {
+    holderPK: draftPartition(nomination),
+    holderSK: `${nomination.createdAt}#${nomination.id}`,
+  }),
+  ...((nomination.state === "in-stage" || nomination.state === "draft") && {
+    queuePK: getQueuePartition(nomination),
+    queueSK: `${nomination.since}#${nomination.id}`,
+  }),
+});
+
+const getQueuePartition = ({ seasonId, state, route, current, clusterId }: Nomination): string => {
+  const stage = state === "draft" ? state : (route[current]?.name ?? "draft");
+  return indexPartitions.queueOfStage(
+    seasonId,
+    stage,
+    stage === "cluster-vote" ? clusterId : undefined,
+  );
+};
+
+const buildStageWrite = (stage: StageRecord): TableWrite => ({
+  put: {
+    ...keys.stage(stage.nominationId, stage.visit),
+    ...buildAppraisalKeys(stage),
+    ...stage,
+    version: stage.version + 1,
+  },
+  when: stage.version === 0 ? "absent" : { version: stage.version },
+});
+
+const buildDecisionVersionBump = ({
+  id,
+  version,
+}: Pick<Decision, "id" | "version">): TableWrite => ({
+  at: keys.decision(id),
+  set: { version: version + 1 },
+  when: { version },
+});
+
+const desk = { role: "desk", organisationId: nationalAllianceId } as const;
+const QueuedRow = Nomination.pick({ seasonId: true, route: true, current: true });
+
+/**
+ * Creates the DynamoDB nomination store. Each nomination shares one item collection with its
+ * events, files, stages and dossier versions.
+ */
+export const dynamoNominations = (table: WorkTable): NominationStore => ({
+  find: (id) => table.get(Nomination, keys.nomination(id)),
+  findMany: (ids) => table.getMany(Nomination, ids.map(keys.nomination)),
+
+  save: async (change) => {
+    const {
+      before,
+      after,
+      listedIn,
+      events,
+      stage,
+      files = [],
+      dossier,
+      objections = [],
+      mails = [],
+    } = change;
+    const left = hashNominationRecords(
+      {
+        nomination: after,
+        files,
+        stages: stage ? [stage] : [],
+        dossiers: dossier ? [dossier] : [],
+      },
+      sha256Hex,
+    );
+    const eventsToChain = events.map((event, index) =>
+      index === events.length - 1 ? { ...event, left } : event,
+    );
+    const chained = chainEvents(after, eventsToChain, sha256Hex);
+    const saved: Nomination = {
+      ...after,
+      version: (before?.version ?? 0) + 1,
+      eventCount: after.eventCount + chained.length,
+      chainHead: chained.at(-1)?.hash ?? after.chainHead,
+    };
+    await table.write([
+      {
+        put: { ...keys.nomination(saved.id), ...buildIndexKeys(saved), ...saved },
+        when: before ? { version: before.version } : "absent",
+      },
+      ...buildReportWrites(before, saved),
+      ...buildPublicationWrites(before, saved),
+      ...objections.map(buildObjectionWrite),
+      ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
+      ...chained.map((event): TableWrite => ({
+        put: {
+          ...keys.event(event.nominationId, event.number),
+          ...buildChangeFeedKeys(event),
+          ...event,
+        },
+        when: "absent",
+      })),
+      ...(chained.length > 0
+        ? [
+            buildChainHeadWrite({
+              kind: "nomination",
+              id: saved.id,
+              count: saved.eventCount,
+              head: saved.chainHead,
+            }),
+          ]
+        : []),
+      ...(stage ? [buildStageWrite(stage), ...buildStageSumWrites(saved, stage)] : []),
+      ...files.map((file): TableWrite => ({
+        put: { ...keys.file(file.nominationId, file.id), ...file },
+      })),
+      ...(dossier
+        ? [
+            {
+              put: { ...keys.dossier(dossier.nominationId, dossier.number), ...dossier },
+              when: "absent",
+            } satisfies TableWrite,
+          ]
+        : []),
+      ...buildOutboxWrites(mails, after.updatedAt),
+    ]);
+    return saved;
+  },
+
+  findStage: (id, visit) => table.get(StageRecord, keys.stage(id, visit)),
+  findCurrentStages: (nominations) =>
+    table.getMany(
+      StageRecord,
+      nominations.map(({ id, visit }) => keys.stage(id, visit)),
+    ),
+  ...createDossierRowMethods(table),
+  findDossier: (id, version) => table.get(DossierVersion, keys.dossier(id, version)),
+
+  ...createPublicationMethods(table),
+
+  listByOwner: createListByOwner(table),
+  listCreatedSince: createListCreatedSince(table),
+  listByHolder: (seat, cursor, votes) =>
+    table.query(Nomination, {
+      index: "byHolder",
+      partition: indexPartitions.holderOfSeat(seat, votes),
+      limit: pageSize,
+      cursor,
+    }),
+  listQueuedReviews: (seat) =>
+    table.query(QueuedReview, {
+      index: "byHolder",
+      partition: indexPartitions.holderOfSeat(seat),
+      projection: Object.keys(QueuedReview.shape),
+      limit: pageSize,
+    }),
+  listCouncilQueue: async () => {
+    const page = await table.query(QueuedRow, {
+      index: "byHolder",
+      partition: indexPartitions.holderOfSeat(desk, true),
+      projection: Object.keys(QueuedRow.shape),
+      limit: 2 * pageSize,
+    });
+    // The desk's queue also holds the cluster votes that have passed to it.
+    const items = page.items.filter(
+      ({ route, current }) => route[current]?.name === "council-vote",
+    );
+    return { ...page, items };
+  },
+  listDraftsByWriter: (personId, cursor) => {
+    const partition = indexPartitions.holderOfDrafts(personId);
+    return table.query(Nomination, { index: "byHolder", partition, limit: pageSize, cursor });
+  },
+  listByStage: (seasonId, stage, { clusterId, ...paging } = {}) =>
+    table.query(ListedNomination, {
+      index: "byQueue",
+      partition: indexPartitions.queueOfStage(seasonId, stage, clusterId),
+      projection: listedNominationAttributes(),
+      ...paging,
+    }),
+  ...createOpenNominationMethods(table),
+});

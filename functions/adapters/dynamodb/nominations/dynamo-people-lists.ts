@@ -1,0 +1,54 @@
+import { DossierFile } from "../../../../schemas/files/dossier.ts";
+import { ListedPerson, PeopleList } from "../../../../schemas/nominations/people-list.ts";
+import type { PeopleListStore } from "../../../ports/nominations.ts";
+import { keys } from "../keys.ts";
+import type { WorkTable } from "../work-table.ts";
+
+/** After this long, the list's nominations no longer need it, or it was abandoned. */
+const ttlSeconds = 180 * 86_400;
+
+/** People per transaction: the limit is 4 MB, and a person's row can reach 40 KB. */
+const batchSize = 50;
+
+/** Creates the DynamoDB store for lists of people, with one partition per list. */
+export const dynamoPeopleLists = (table: WorkTable): PeopleListStore => {
+  const timeToLive = ({ at }: Pick<PeopleList, "at">) => ({
+    ttl: Math.floor(Date.parse(at) / 1000) + ttlSeconds,
+  });
+  return {
+    create: async (list, people) => {
+      for (let at = 0; at < people.length; at += batchSize)
+        await table.write(
+          people.slice(at, at + batchSize).map((person) => ({
+            put: { ...keys.listedPerson(list.id, person.row), ...timeToLive(list), ...person },
+          })),
+        );
+      // Write the list item last, so that a list never exists without all of its people.
+      const put = { ...keys.peopleList(list.id), ...timeToLive(list), ...list, version: 1 };
+      await table.write([{ put, when: "absent" }]);
+    },
+
+    find: (id) => table.get(PeopleList, keys.peopleList(id)),
+
+    listPeople: (id) =>
+      table.queryAll(ListedPerson, { partition: keys.peopleList(id).PK, prefix: "PERSON#" }),
+
+    listFiles: async (id) => {
+      const partition = keys.peopleList(id).PK;
+      const files = await table.queryAll(DossierFile, { partition, prefix: "FILE#" });
+      return files.sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
+    },
+
+    save: async (list, files = []) => {
+      const saved = { ...list, version: list.version + 1 };
+      const put = { ...keys.peopleList(list.id), ...timeToLive(list), ...saved };
+      await table.write([
+        { put, when: { version: list.version } },
+        ...files.map((file) => ({
+          put: { ...keys.listedFile(list.id, file.id), ...timeToLive(list), ...file },
+        })),
+      ]);
+      return saved;
+    },
+  };
+};

@@ -1,0 +1,67 @@
+import {
+  normalisePersonForSearch,
+  normaliseUnitName,
+  stripTitles,
+} from "../../../../schemas/values/normalise-text.ts";
+
+/**
+ * The kinds of record that can be searched by name. Nominees are indexed only while their
+ * nomination is open.
+ */
+type NameIndexKind = "NOMINEES" | "PEOPLE" | "UNITS";
+type NamedRecord = { readonly id: string; readonly name: string };
+
+/**
+ * Reverses a name so that a suffix search becomes a prefix query: "nam yang" becomes "gnay_man".
+ * Spaces are replaced, so the space after a whole name in the sort key puts exact matches first.
+ */
+const reverseName = (name: string): string =>
+  Array.from(normaliseUnitName(name).replaceAll(" ", "_")).toReversed().join("").slice(0, 200);
+
+/** Names are partitioned by their last word, which is the one that users search for. */
+const getNamePartition = (kind: NameIndexKind, name: string) =>
+  `${kind}#${normaliseUnitName(name).split(" ").at(-1)}`;
+
+/** Builds the index keys that make a record searchable by the end of its name. */
+export const buildNameIndexKeys = (kind: NameIndexKind, { id, name }: NamedRecord) => ({
+  queuePK: getNamePartition(kind, name),
+  queueSK: `${reverseName(name)} ${id}`,
+});
+
+/**
+ * Builds the query for names that end with `suffix`, exact matches first. Returns undefined if the
+ * suffix is empty after normalisation.
+ */
+export const buildNameQuery = (kind: NameIndexKind, suffix: string) =>
+  reverseName(suffix) === ""
+    ? undefined
+    : ({
+        index: "byQueue",
+        partition: getNamePartition(kind, suffix),
+        prefix: reverseName(stripTitles(suffix)),
+      } as const);
+
+const splitNameStart = (name: string) => {
+  const text = normalisePersonForSearch(name).slice(0, 200);
+  return { partition: `PEOPLE-FROM#${text.split(" ")[0]}`, text };
+};
+
+/**
+ * Builds a person's index keys. The start of the name is indexed too, because the given name comes
+ * first in many names of the Central Highlands: "H'Nhung Niê".
+ */
+export function buildPersonNameKeys(person: NamedRecord) {
+  const { partition, text } = splitNameStart(person.name);
+  const byStart = { holderPK: partition, holderSK: `${text} ${person.id}` };
+  return { ...buildNameIndexKeys("PEOPLE", person), ...byStart };
+}
+
+/** Builds the query for people whose name starts with the text. */
+export function buildNameStartQuery(start: string) {
+  const { partition, text: prefix } = splitNameStart(start);
+  return prefix === "" ? undefined : ({ index: "byHolder", partition, prefix } as const);
+}
+
+export const matchesNameSuffix = (name: string, suffix: string): boolean =>
+  getNamePartition("PEOPLE", name) === getNamePartition("PEOPLE", suffix) &&
+  reverseName(name).startsWith(reverseName(stripTitles(suffix)));

@@ -1,0 +1,146 @@
+import * as z from "zod";
+import {
+  listedNominationAttributes,
+  ListedNomination,
+  Nomination,
+} from "../../../../schemas/nominations/nomination.ts";
+import { Id } from "../../../../schemas/primitives.ts";
+import type { NominationStore, OpenNominationFilter } from "../../../ports/nominations.ts";
+import type { Page } from "../../../ports/paging.ts";
+import { keys, indexPartitions } from "../keys.ts";
+import { getCursorAttribute, encodeCursor } from "../list-cursor.ts";
+import { matchesNameSuffix, buildNameQuery } from "./name-index.ts";
+import type { WorkTable } from "../work-table.ts";
+
+const pageSize = 50;
+const sweepBatchSize = 200;
+/**
+ * Rows scanned per shard for one filtered page. With long dossiers, no more fit in DynamoDB's 1 MB
+ * response.
+ */
+const scanLimit = 130;
+/** A search by name also loads its matches from the name index, so it scans less. */
+const nameScanLimit = 70;
+
+/** The position at which the sweep resumes; empty for the start of the list. */
+const SweepPositionRow = z.object({ place: z.string() });
+
+export const buildDueSortKey = ({ due = "9999", id }: Pick<Nomination, "due" | "id">) =>
+  `${due}#${id}`;
+
+const compareByDue = (nomination: ListedNomination, other: ListedNomination) =>
+  buildDueSortKey(nomination) < buildDueSortKey(other) ? -1 : 1;
+
+/**
+ * Creates the nomination store's methods that list open nominations by due date, for pages and for
+ * the sweep.
+ */
+export const createOpenNominationMethods = (
+  table: WorkTable,
+): Pick<NominationStore, "listOpen" | "sweep"> => ({
+  listOpen: async (cursor = "", filter = {}) => {
+    const { nomineeName = "", matches = () => true, frozen, limit = pageSize } = filter;
+    const part = {
+      schema: ListedNomination,
+      projection: listedNominationAttributes(),
+      hasAttribute: frozen === true ? "frozen" : undefined,
+    };
+    if (nomineeName === "") return listOpenAfter(table, part, cursor, limit, filter);
+    const listOtherMatches = (position: string) =>
+      listOpenAfter(table, { ...part, limit: Math.max(nameScanLimit, limit) }, position, limit, {
+        ...filter,
+        matches: (nomination) =>
+          matches(nomination) && !matchesNameSuffix(nomination.nominee.name, nomineeName),
+      });
+    if (cursor.includes("#")) return listOtherMatches(cursor);
+    const { ids, next } = await findIdsByName(table, nomineeName, {
+      cursor,
+      limit: Math.ceil(limit / 2),
+    });
+    // Other matches follow only after all name matches have been returned.
+    const hasAllNameMatches = cursor === "" && next === undefined;
+    const [found, otherMatches] = await Promise.all([
+      table.getMany(Nomination, ids.map(keys.nomination)),
+      hasAllNameMatches ? listOtherMatches("") : { items: [], next: next ?? "#" },
+    ]);
+    // The name index is eventually consistent, so check the loaded rows again.
+    const nameMatches = found.filter(
+      (nomination) => nomination.state !== "closed" && matches(nomination),
+    );
+    return {
+      ...otherMatches,
+      items: [...nameMatches, ...otherMatches.items].toSorted(compareByDue),
+    };
+  },
+  sweep: async (processBatch) => {
+    let { place: position } = (await table.get(SweepPositionRow, keys.sweepPosition())) ?? {
+      place: "",
+    };
+    for (;;) {
+      const part = await listOpenAfter(table, { schema: Nomination }, position, sweepBatchSize);
+      const isLast = part.next === undefined;
+      const shouldStop = await processBatch(part.items, { isFirst: position === "", isLast });
+      position = part.next ?? "";
+      await table.write([{ put: { ...keys.sweepPosition(), place: position } }]);
+      if (shouldStop || position === "") return;
+    }
+  },
+});
+
+/**
+ * Finds the ids of open nominations whose nominee's name has the given suffix, across all shards.
+ */
+const findIdsByName = async (
+  table: WorkTable,
+  suffix: string,
+  paging: { readonly cursor: string; readonly limit: number },
+): Promise<{ readonly ids: readonly Id[]; readonly next?: string }> => {
+  const nameQuery = buildNameQuery("NOMINEES", suffix);
+  if (!nameQuery) return { ids: [] };
+  const query = { ...nameQuery, ...paging, projection: ["id"] };
+  const { items, ...rest } = await table.query(Nomination.pick({ id: true }), query);
+  return { ids: items.map(({ id }) => id), ...rest };
+};
+
+/** Lists the open nominations after a position in due date order, merging the shards. */
+const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
+  table: WorkTable,
+  {
+    schema,
+    ...queryOptions
+  }: Pick<Parameters<WorkTable["query"]>[1], "hasAttribute" | "limit" | "projection"> & {
+    readonly schema: Schema;
+  },
+  position: string,
+  limit: number,
+  { matches, dueBefore }: OpenNominationFilter = {},
+): Promise<Page<z.output<Schema>>> => {
+  const id = Id.safeParse(position.split("#")[1]);
+  const shardPages = await Promise.all(
+    indexPartitions.dueOfNominations().map((partition) =>
+      table.query(schema, {
+        index: "byDue",
+        partition,
+        limit: matches ? Math.max(scanLimit, limit) : Math.ceil(limit / 2),
+        ...queryOptions,
+        cursor: id.success
+          ? encodeCursor({ duePK: partition, dueSK: position, ...keys.nomination(id.data) })
+          : undefined,
+      }),
+    ),
+  );
+  // Results are complete only up to the earliest position at which a shard has more rows.
+  const [end] = shardPages
+    .flatMap(({ next }) => (next === undefined ? [] : (getCursorAttribute(next, "dueSK") ?? [])))
+    .toSorted();
+  const merged = shardPages
+    .flatMap(({ items }) => items)
+    .filter((nomination) => end === undefined || buildDueSortKey(nomination) <= end)
+    .toSorted(compareByDue);
+  const matching = matches ? merged.filter(matches) : merged;
+  const items = matching.slice(0, limit);
+  const last = matching.length > limit ? items.at(-1) : undefined;
+  const isPastDueLimit = dueBefore !== undefined && end !== undefined && end >= dueBefore;
+  const next = last ? buildDueSortKey(last) : isPastDueLimit ? undefined : end;
+  return { items, ...(next !== undefined && { next }) };
+};

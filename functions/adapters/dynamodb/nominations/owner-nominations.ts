@@ -1,0 +1,44 @@
+import { NominationSummary, Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { NominationStore } from "../../../ports/nominations.ts";
+import { keys, indexPartitions } from "../keys.ts";
+import { encodeCursor } from "../list-cursor.ts";
+import type { WorkTable } from "../work-table.ts";
+
+const pageSize = 50;
+
+/** Sorts after every timestamp. */
+const maxSortKey = "9999";
+
+/**
+ * Creates `listCreatedSince`, which lists an organisation's nominations without their long texts,
+ * so that hundreds fit in one query.
+ */
+export const createListCreatedSince =
+  (table: WorkTable): NominationStore["listCreatedSince"] =>
+  (ownerId, from) =>
+    table.queryAll(NominationSummary, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfOwner(ownerId),
+      prefix: from,
+      throughPrefix: maxSortKey,
+      projection: Object.keys(NominationSummary.shape),
+    });
+
+/**
+ * Creates `listByOwner`, which pages through an organisation's nominations, newest first, from a
+ * cursor or timestamp.
+ */
+export const createListByOwner =
+  (table: WorkTable): NominationStore["listByOwner"] =>
+  (ownerId, cursor) => {
+    const placePK = indexPartitions.placeOfOwner(ownerId);
+    const cursorBefore = (before: string) =>
+      encodeCursor({ placePK, placeSK: `${before}#`, ...keys.nomination("n-") });
+    return table.query(Nomination, {
+      index: "byPlace",
+      partition: placePK,
+      newestFirst: true,
+      limit: pageSize,
+      cursor: typeof cursor === "object" ? cursorBefore(cursor.before) : cursor,
+    });
+  };

@@ -1,0 +1,43 @@
+import { SeatEvent, SeatProposal } from "../../../../schemas/registry/seat-change.ts";
+import type { SeatChangeStore } from "../../../ports/seat-changes.ts";
+import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { keys, indexPartitions } from "../keys.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+
+/** Creates the DynamoDB store for the seat log and for proposals to change a deciding seat. */
+export const dynamoSeatChanges = (table: WorkTable): SeatChangeStore => ({
+  find: (id) => table.get(SeatProposal, keys.seatProposal(id)),
+  listPending: () =>
+    table.queryAll(SeatProposal, { index: "byDue", partition: indexPartitions.dueOf("SEATS") }),
+  save: (proposal, event, mails = [], precondition) => {
+    const writes = [buildProposalWrite(proposal), ...buildOutboxWrites(mails, event.at)];
+    return writeWithSeatLog(table, () => Promise.resolve({ event, writes }), precondition);
+  },
+  listEvents: async (latest) => {
+    if (latest === undefined) return loadSeatEvents(table);
+    return (await listEventPage(table, latest)).items.toReversed();
+  },
+  listEventPage: (limit, cursor) => listEventPage(table, limit, cursor),
+  getLogHead: () => loadSeatLogHead(table),
+});
+
+function listEventPage(table: WorkTable, limit: number, cursor?: string) {
+  const { PK: partition } = keys.seatLogHead();
+  return table.query(SeatEvent, { partition, prefix: "EVENT#", newestFirst: true, limit, cursor });
+}
+
+/**
+ * Builds the write for a seat proposal, with an optimistic lock. It is indexed as pending until it
+ * is answered.
+ */
+export const buildProposalWrite = (proposal: SeatProposal): TableWrite => ({
+  put: {
+    ...keys.seatProposal(proposal.id),
+    ...(!proposal.answer && { duePK: indexPartitions.dueOf("SEATS"), dueSK: proposal.expires }),
+    ...proposal,
+    version: proposal.version + 1,
+  },
+  when: proposal.version === 0 ? "absent" : { version: proposal.version },
+});

@@ -1,0 +1,173 @@
+import { seatRules } from "../../../../schemas/catalogue/seat-rules.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { Person, PersonRole } from "../../../../schemas/registry/registry.ts";
+import {
+  type NewSeatEvent,
+  SeatEvent,
+  SeatLogHead,
+} from "../../../../schemas/registry/seat-change.ts";
+import { invalidateRequestCache } from "../../../platform/request-cache.ts";
+import {
+  canonicalJson,
+  chainEntries,
+  genesisHash,
+} from "../../../../schemas/values/audit-chain.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import {
+  isDecidingRole,
+  type LoggedSeat,
+  seatsInLog,
+  serialiseSeats,
+} from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import type { Precondition } from "../../../ports/seat-log.ts";
+import { buildChainHeadWrite } from "../nominations/dynamo-pending-heads.ts";
+import { sha256Hex, keys } from "../keys.ts";
+import { buildRoleQuery, SeatListRow } from "../registry/registry-writes.ts";
+import { applyPendingSheetParts } from "../registry/sheet-parts.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+
+/** Loads all events of the seat log, oldest first. */
+export const loadSeatEvents = (table: WorkTable): Promise<SeatEvent[]> =>
+  table.queryAll(SeatEvent, { partition: keys.seatLogHead().PK, prefix: "EVENT#" });
+
+/** Loads the seat log's version and head hash. An empty log has version 0. */
+export const loadSeatLogHead = async (table: WorkTable): Promise<SeatLogHead> =>
+  (await table.get(SeatLogHead, keys.seatLogHead())) ?? { version: 0, chainHead: genesisHash };
+
+/**
+ * Writes a registry change and its seat log event in one transaction. Changes are serialised: if
+ * another is logged first, `change` runs again on fresh data and may throw.
+ */
+export const writeWithSeatLog = async (
+  table: WorkTable,
+  change: () => Promise<{
+    readonly event: NewSeatEvent;
+    readonly writes: readonly TableWrite[];
+    /** The id of a spreadsheet import that this event commits. Its rows are written afterwards. */
+    readonly sheet?: string;
+  }>,
+  precondition?: Precondition,
+): Promise<void> => {
+  // Set just before the write. If the log has not advanced since, the conflict is in the change
+  // itself and a retry would not help.
+  let logVersion: number | undefined;
+  const hasLogMoved = async (): Promise<boolean> =>
+    logVersion !== undefined && (await loadSeatLogHead(table)).version !== logVersion;
+  await retryOnConflict(
+    async () => {
+      logVersion = undefined;
+      const logHead = await loadSeatLogHead(table);
+      if (logHead.sheet !== undefined) await applyPendingSheetParts(table, logHead.sheet);
+      if (precondition) {
+        // Cached rows may be older than the log head, on which the write is conditional.
+        invalidateRequestCache();
+        await precondition();
+      }
+      const { event, writes, sheet } = await change();
+      const first = logHead.version === 0 ? [await buildInitialEvent(table, event.at)] : [];
+      const events = chainEntries(
+        { eventCount: logHead.version, chainHead: logHead.chainHead },
+        [...first, event],
+        sha256Hex,
+      );
+      const last = events.at(-1);
+      logVersion = logHead.version;
+      await table.write([
+        {
+          put: { ...keys.seatLogHead(), version: last?.number, chainHead: last?.hash, sheet },
+          when: logHead.version === 0 ? "absent" : { version: logHead.version },
+        },
+        ...events.map((chainedEvent): TableWrite => ({
+          put: { ...keys.seatEvent(chainedEvent.number), ...chainedEvent },
+          when: "absent",
+        })),
+        ...(last
+          ? [
+              buildChainHeadWrite({
+                kind: "seats",
+                id: "seats",
+                count: last.number,
+                head: last.hash,
+              }),
+            ]
+          : []),
+        ...writes,
+      ]);
+    },
+    { maxAttempts: 20, shouldRetry: hasLogMoved },
+  );
+};
+
+/** Builds the log's first event, which records the deciding seats that existed before the log. */
+export const buildInitialEvent = async (table: WorkTable, at: Instant): Promise<NewSeatEvent> => {
+  const roles = await Promise.all(
+    seatRules.deciding.map((role) => table.queryAll(PersonRole, buildRoleQuery(role))),
+  );
+  const seats = serialiseSeats(await attachEmails(table, roles.flat(), []));
+  return { kind: "begun", at, actor: { kind: "system" }, facts: { seats } };
+};
+
+/**
+ * Adds each holder's email address to the seats. `people` are about to be written and override the
+ * stored rows.
+ */
+const attachEmails = async (
+  table: WorkTable,
+  roles: readonly PersonRole[],
+  people: readonly Person[],
+): Promise<LoggedSeat[]> => {
+  const missingIds = roles
+    .map(({ personId }) => personId)
+    .filter((id) => !people.some((person) => person.id === id));
+  const stored = await table.getMany(Person, [...new Set(missingIds)].map(keys.person));
+  const candidates = [...people, ...stored];
+  return roles.flatMap((role) => {
+    const email = candidates.find(({ id }) => id === role.personId)?.email;
+    return email === undefined ? [] : [{ ...role, email }];
+  });
+};
+
+/**
+ * Finds the deciding seats in the log whose holders' email addresses differ in `people`, and
+ * returns them with the new address.
+ */
+export const findSeatsWithNewEmail = async (
+  table: WorkTable,
+  people: readonly Person[],
+): Promise<LoggedSeat[]> => {
+  const ids = [...new Set(people.map(({ id }) => id))];
+  const seats = (await table.getMany(SeatListRow, ids.map(keys.personSeats))).flat();
+  // Avoid reading the log if possible: it also covers tens of thousands of officers.
+  if (!seats.some(({ role }) => isDecidingRole(role))) return [];
+  return seatsInLog(await loadSeatEvents(table)).flatMap((seat) => {
+    const email = people.find(({ id }) => id === seat.personId)?.email;
+    return email === undefined || email === seat.email ? [] : [{ ...seat, email }];
+  });
+};
+
+/**
+ * Builds the log event for importing a registry file: the deciding seats that it fills or whose
+ * holders' addresses change. Returns undefined if it has no people or roles, or they match the last
+ * import.
+ */
+export const buildImportEvent = async (
+  table: WorkTable,
+  { roles, people }: Pick<RegistryFile, "roles" | "people">,
+  at: Instant,
+): Promise<NewSeatEvent | undefined> => {
+  if (roles.length + people.length === 0) return undefined;
+  const file = sha256Hex(canonicalJson({ roles, people }));
+  const events = await loadSeatEvents(table);
+  if (events.findLast(({ kind }) => kind === "loaded")?.facts["file"] === file) return undefined;
+  const filled = roles.filter(({ role }) => isDecidingRole(role));
+  const changedEmails = await findSeatsWithNewEmail(table, people);
+  const seats = serialiseSeats([...changedEmails, ...(await attachEmails(table, filled, people))]);
+  return {
+    kind: "loaded",
+    at,
+    actor: { kind: "system" },
+    facts: { file, roles: String(roles.length), people: String(people.length), seats },
+  };
+};

@@ -1,0 +1,113 @@
+import type * as z from "zod";
+import { Organisation, Person, UnitName } from "../../../../schemas/registry/registry.ts";
+import { compareUnitNames } from "../../../../schemas/values/name-order.ts";
+import {
+  matchesSearch,
+  normalisePersonForSearch,
+} from "../../../../schemas/values/normalise-text.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import type { Page } from "../../../ports/paging.ts";
+import { indexPartitions, keys } from "../keys.ts";
+import { buildNameQuery, buildNameStartQuery } from "../nominations/name-index.ts";
+import type { WorkTable } from "../work-table.ts";
+import { SeatListRow } from "../registry/registry-writes.ts";
+import { findFilterWord } from "../registry/unit-names.ts";
+
+/** Maximum number of matching people, and of matching units, whose seats are loaded. */
+const maxMatches = 50;
+
+/** A search by words reads at most this many rows of one partition, and says if there are more. */
+const maxScannedRows = 3000;
+
+/** The words of a search that are tried as the last word of a person's name. */
+const maxTriedWords = 4;
+
+const projection = ["id", "name", "email"];
+
+type Found<Item> = { readonly items: readonly Item[]; readonly hasMore: boolean };
+
+/** Finds all seats, including past ones, of the people and units that match a search. */
+export async function searchSeatsByName(table: WorkTable, name: string) {
+  const byEnd = await Promise.all([
+    findFirst(table, Person, buildNameQuery("PEOPLE", name)),
+    findFirst(table, Organisation.pick({ id: true }), buildNameQuery("UNITS", name)),
+  ]);
+  const [people, units] = byEnd.some(({ items }) => items.length > 0)
+    ? byEnd
+    : await Promise.all([findPeopleByWords(table, name), findUnitsByWords(table, name)]);
+  const seats = await table.getMany(SeatListRow, [
+    ...people.items.slice(0, maxMatches).map(({ id }) => keys.personSeats(id)),
+    ...units.items.slice(0, maxMatches).map(({ id }) => keys.organisationSeats(id)),
+  ]);
+  const more = [people, units].some(({ items, hasMore }) => hasMore || items.length > maxMatches);
+  return { seats: seats.flat(), people: people.items, more };
+}
+
+const maxUnits = 10;
+
+/** Finds the first few organisations whose name ends with the text, or has its words anywhere. */
+export async function searchUnitsByName(table: WorkTable, name: string, where: "end" | "anywhere") {
+  if (where === "end") {
+    const query = buildNameQuery("UNITS", name);
+    const units = query ? await table.queryAll(Organisation, query, maxUnits + 1) : [];
+    return { units: units.slice(0, maxUnits), hasMore: units.length > maxUnits };
+  }
+  const { items, hasMore } = await findUnitsByWords(table, name);
+  const firstKeys = items.slice(0, maxUnits).map(({ id }) => keys.organisation(id));
+  const units = await table.getMany(Organisation, firstKeys);
+  return {
+    units: units.toSorted((a, b) => compareUnitNames(a.name, b.name)),
+    hasMore: hasMore || items.length > maxUnits,
+  };
+}
+
+async function findFirst<Schema extends z.ZodType>(
+  table: WorkTable,
+  schema: Schema,
+  query: Parameters<WorkTable["query"]>[1] | undefined,
+): Promise<Found<z.output<Schema>>> {
+  const items = query ? await table.queryAll(schema, { ...query, projection }, maxMatches + 1) : [];
+  return { items, hasMore: false };
+}
+
+/** Finds people by the start of their name, or else by its words in any order. */
+async function findPeopleByWords(table: WorkTable, search: string): Promise<Found<Person>> {
+  const byStart = await findFirst(table, Person, buildNameStartQuery(search));
+  if (byStart.items.length > 0) return byStart;
+  const words = [...new Set(normalisePersonForSearch(search).split(" "))].slice(-maxTriedWords);
+  const pages = await mapInBatches(
+    words.length > 1 ? words.flatMap((word) => buildNameQuery("PEOPLE", word) ?? []) : [],
+    (query) => table.query(Person, { ...query, projection, limit: maxScannedRows }),
+  );
+  return selectMatches(pages, search);
+}
+
+/** Reads one page of each province's name rows, which are much smaller than the units. */
+async function findUnitsByWords(table: WorkTable, search: string): Promise<Found<UnitName>> {
+  const nameContains = findFilterWord(search);
+  if (nameContains === undefined) return { items: [], hasMore: false };
+  const alliances = await table.queryAll(Organisation, {
+    index: "byQueue",
+    partition: indexPartitions.queueOfAlliances(),
+  });
+  const pages = await mapInBatches(
+    [...new Set(alliances.map(({ province }) => keys.unitName(province, "").PK))],
+    (partition) => table.query(UnitName, { partition, nameContains, limit: maxScannedRows }),
+  );
+  const { items, hasMore } = selectMatches(pages, search);
+  return { items: items.filter((unit) => !alliances.some(({ id }) => id === unit.id)), hasMore };
+}
+
+function selectMatches<Item extends { readonly id: string; readonly name: string }>(
+  pages: readonly Page<Item>[],
+  search: string,
+): Found<Item> {
+  const matches = pages
+    .flatMap(({ items }) => items)
+    .filter(({ name }) => matchesSearch(name, search));
+  return {
+    // A unit that a merger moved has a name row in both provinces.
+    items: [...new Map(matches.map((item) => [item.id, item])).values()],
+    hasMore: pages.some(({ next }) => next !== undefined),
+  };
+}

@@ -1,0 +1,160 @@
+import { isDeepStrictEqual } from "node:util";
+import { pdfObjectCost, type InspectionBudget } from "../inspection-budget.ts";
+import { findActiveContent } from "./pdf-active-content.ts";
+import { createEmptyPasswordDecryptor } from "./pdf-encryption.ts";
+import { getStreamFilters, decompressStream, chargeStream } from "./pdf-streams.ts";
+import { findPdfObjects, type PdfObjects } from "./pdf-objects.ts";
+import {
+  hasDictName,
+  getDictInteger,
+  type PdfDictionary,
+  type PdfValue,
+  skipWhitespace,
+  getDictValue,
+  findTokenEnd,
+} from "./pdf-reader.ts";
+import { readTrailers } from "./pdf-references.ts";
+import { Refusal, assertSafeTrailingData, assertNoHiddenZip } from "../refusal.ts";
+
+/**
+ * Inspects every object of a PDF, including those in object streams, and returns the page count.
+ * Throws `Refusal` for an unsafe or damaged file.
+ */
+export const inspectPdf = async (file: Buffer, budget: InspectionBudget): Promise<number> => {
+  assertNoHiddenZip(file);
+  const header = file.indexOf("%PDF-");
+  assertSafeTrailingData(file.subarray(0, header));
+  const bytes = file.subarray(header);
+  checkHeaderAndEof(bytes);
+  const objects = decryptIfNeeded(findPdfObjects(bytes, budget), bytes, budget);
+  await chargeStreams(objects, budget);
+  const openedStreams = openObjectStreams(objects, budget);
+  const active = findActiveContent(objects, budget);
+  if (active.length > 0) throw new Refusal("active-content", ...active);
+  const trailers = readTrailers({ bytes, objects, openedStreams, budget });
+  return countPages(trailers, objects, budget);
+};
+
+const checkHeaderAndEof = (bytes: Buffer) => {
+  if (!/^%PDF-[12]\.\d/.test(bytes.toString("latin1", 0, 8)))
+    throw new Refusal("damaged", "header");
+  const end = bytes.lastIndexOf("%%EOF");
+  if (end < 0) throw new Refusal("damaged", "truncated");
+  assertSafeTrailingData(bytes.subarray(end + 5));
+};
+
+/** A PDF that only restricts editing or printing is encrypted with the empty password. */
+const decryptIfNeeded = (
+  objects: PdfObjects,
+  bytes: Buffer,
+  budget: InspectionBudget,
+): PdfObjects => {
+  const references = objects.streams.map(({ dictionary }) => dictionary).filter(isXrefStream);
+  const encryptedTrailers = [...objects.trailers, ...references].filter((trailer) =>
+    getDictValue(trailer, "Encrypt"),
+  );
+  const [trailer] = encryptedTrailers;
+  if (!trailer) return objects;
+  // PDF viewers disagree on which duplicate definition wins, so all must be identical.
+  const definitions = encryptedTrailers
+    .flatMap(({ entries }) => entries.filter(([key]) => key === "Encrypt"))
+    .flatMap(([, value]) => (value.kind === "reference" ? objects.values(value.number) : [value]));
+  const [encryption] = definitions;
+  const allEqual = definitions.every((definition) => isDeepStrictEqual(definition, encryption));
+  const decrypt = allEqual && encryption && createEmptyPasswordDecryptor(encryption, trailer);
+  if (!decrypt) throw new Refusal("encrypted");
+  return findPdfObjects(bytes, budget, decrypt);
+};
+
+const isXrefStream = (dictionary: PdfDictionary) => hasDictName(dictionary, "Type", "XRef");
+
+/**
+ * Charges the decompressed size of each stream to the budget. Object streams are charged when they
+ * are opened.
+ */
+const chargeStreams = async (objects: PdfObjects, budget: InspectionBudget) => {
+  const resolve = createResolver(objects);
+  for (const stream of objects.streams) {
+    const filters = getStreamFilters(stream, resolve);
+    if (hasDictName(stream.dictionary, "Type", "ObjStm")) continue;
+    await chargeStream(stream, filters, budget);
+  }
+};
+
+/**
+ * Creates a function that resolves a reference to the object's newest version, and returns other
+ * values unchanged.
+ */
+const createResolver = (objects: PdfObjects) => (value: PdfValue | undefined) =>
+  value?.kind === "reference" ? objects.values(value.number).at(-1) : value;
+
+/** Counts pages by walking the page tree, because its `VoteCount` entry cannot be trusted. */
+const countPages = (
+  trailers: readonly PdfDictionary[],
+  objects: PdfObjects,
+  budget: InspectionBudget,
+): number => {
+  const resolve = createResolver(objects);
+  const root = trailers.map((trailer) => getDictValue(trailer, "Root")).find((value) => value);
+  const catalog = resolve(root);
+  if (catalog?.kind !== "dictionary") throw new Refusal("damaged", "catalog");
+
+  const visited = new Set<number>();
+  const pending = [getDictValue(catalog, "Pages")];
+  let pages = 0;
+  while (pending.length > 0) {
+    budget.spend();
+    const link = pending.pop();
+    const node = resolve(link);
+    if (node?.kind !== "dictionary") continue;
+    const kids = resolve(getDictValue(node, "Kids"));
+    if (kids?.kind !== "array") pages += 1;
+    else if (link?.kind === "reference") {
+      if (visited.has(link.number)) throw new Refusal("damaged", "page-tree");
+      visited.add(link.number);
+      pending.push(...kids.items.slice(0, budget.limits.pages + 1));
+    }
+    if (pages > budget.limits.pages) throw new Refusal("too-many-pages");
+  }
+  if (pages === 0) throw new Refusal("damaged", "no-pages");
+  return pages;
+};
+
+/** Registers the objects inside object streams, and returns the object numbers of those streams. */
+const openObjectStreams = (objects: PdfObjects, budget: InspectionBudget): ReadonlySet<number> => {
+  const opened = new Set<number>();
+  for (const stream of objects.streams) {
+    if (!hasDictName(stream.dictionary, "Type", "ObjStm")) continue;
+    const bytes = decompressStream(stream, budget);
+    const count = getDictInteger(stream.dictionary, "N") ?? -1;
+    const first = getDictInteger(stream.dictionary, "First") ?? -1;
+    if (count < 0 || first < 0 || first > bytes.length) throw new Refusal("damaged", "ObjStm");
+    const entries = readObjectIndex(bytes.subarray(0, first), count, budget);
+    for (const [number, offset] of entries)
+      objects.addLocation(number, { bytes, at: first + offset });
+    opened.add(stream.number);
+  }
+  return opened;
+};
+
+const readObjectIndex = (
+  bytes: Buffer,
+  count: number,
+  budget: InspectionBudget,
+): [number, number][] => {
+  const entries: [number, number][] = [];
+  let position = 0;
+  const next = () => {
+    budget.spend();
+    const start = skipWhitespace(bytes, position);
+    position = findTokenEnd(bytes, start);
+    const value = Number(bytes.toString("latin1", start, position));
+    if (position === start || !Number.isInteger(value)) throw new Refusal("damaged", "ObjStm");
+    return value;
+  };
+  for (let index = 0; index < count; index += 1) {
+    budget.spend(pdfObjectCost);
+    entries.push([next(), next()]);
+  }
+  return entries;
+};

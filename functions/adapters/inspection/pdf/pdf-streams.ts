@@ -1,0 +1,119 @@
+import type { InspectionBudget } from "../inspection-budget.ts";
+import {
+  hasDictName,
+  getDictInteger,
+  type PdfDictionary,
+  type PdfValue,
+  getDictValue,
+} from "./pdf-reader.ts";
+import { Refusal } from "../refusal.ts";
+
+/** A stream with its dictionary. `data` is decrypted but still compressed. */
+export type PdfStream = {
+  readonly number: number;
+  readonly start: number;
+  readonly dictionary: PdfDictionary;
+  readonly data: Buffer;
+};
+
+/** Longer filter chains serve only to hide content or to build decompression bombs. */
+const maxFilters = 3;
+const deflateFilters = new Set(["FlateDecode", "Fl"]);
+
+/** Returns the names of a stream's filters, in order. Throws `Refusal` if there are too many. */
+export const getStreamFilters = (
+  { dictionary }: PdfStream,
+  resolve: (value: PdfValue | undefined) => PdfValue | undefined,
+): readonly string[] => {
+  const value = resolve(getDictValue(dictionary, "Filter"));
+  const items = value?.kind === "array" ? value.items.map(resolve) : value ? [value] : [];
+  if (items.length > maxFilters) throw new Refusal("decompression-bomb", "filters");
+  return items.flatMap((item) => (item?.kind === "name" ? [item.text] : []));
+};
+
+/**
+ * Charges a stream's decompressed size to the budget. Images are checked by pixel count instead.
+ */
+export const chargeStream = async (
+  stream: PdfStream,
+  filters: readonly string[],
+  budget: InspectionBudget,
+): Promise<void> => {
+  const compressionFilters = filters.filter(
+    (filter) => deflateFilters.has(filter) || filter.startsWith("LZW"),
+  );
+  if (compressionFilters.length > 1) throw new Refusal("decompression-bomb", "filters");
+  if (hasDictName(stream.dictionary, "Subtype", "Image")) {
+    const width = getDictInteger(stream.dictionary, "Width") ?? 0;
+    const height = getDictInteger(stream.dictionary, "Height") ?? 0;
+    if (width * height > budget.limits.pixels) throw new Refusal("too-many-pixels");
+    return;
+  }
+  if (!deflateFilters.has(filters[0] ?? "")) return;
+  try {
+    await budget.measureCharged(stream.data, "zlib");
+  } catch (error) {
+    // Viewers tolerate a bad checksum in page content, and only the size matters here.
+    if (!(error instanceof Refusal) || error.reason !== "damaged") throw error;
+  }
+};
+
+/**
+ * Decompresses an object stream or cross-reference stream. Only Deflate and PNG predictors are
+ * supported.
+ */
+export const decompressStream = (stream: PdfStream, budget: InspectionBudget): Buffer => {
+  const { dictionary, data } = stream;
+  const keys = dictionary.entries.map(([key]) => key);
+  if (new Set(keys).size < keys.length) throw new Refusal("damaged", "stream");
+  const filters = getStreamFilters(stream, (value) => value);
+  const [filter] = filters;
+  if (filters.length === 0 && getDictValue(dictionary, "Filter") === undefined) return data;
+  if (filters.length !== 1 || filter === undefined || !deflateFilters.has(filter))
+    throw new Refusal("damaged", ...filters);
+  const unpacked = budget.inflate(data, "zlib");
+  return undoPredictor(unpacked, getDecodeParameters(dictionary));
+};
+
+const getDecodeParameters = (dictionary: PdfDictionary): PdfDictionary | undefined => {
+  const value = getDictValue(dictionary, "DecodeParms");
+  const first = value?.kind === "array" ? value.items[0] : value;
+  if (first === undefined || first.kind === "word") return undefined;
+  if (first.kind !== "dictionary") throw new Refusal("damaged", "DecodeParms");
+  return first;
+};
+
+const undoPredictor = (bytes: Buffer, parameters: PdfDictionary | undefined): Buffer => {
+  const predictor = (parameters && getDictInteger(parameters, "Predictor")) ?? 1;
+  if (predictor === 1 || parameters === undefined) return bytes;
+  if (predictor < 10) throw new Refusal("damaged", "Predictor");
+  const columns = getDictInteger(parameters, "Columns") ?? 1;
+  const plain = (getDictInteger(parameters, "Colors") ?? 1) === 1;
+  const bytewise = (getDictInteger(parameters, "BitsPerComponent") ?? 8) === 8;
+  if (!plain || !bytewise || columns < 1) throw new Refusal("damaged", "Predictor");
+  const rows = Math.floor(bytes.length / (columns + 1));
+  const result = Buffer.alloc(rows * columns);
+  for (let row = 0; row < rows; row += 1) {
+    const kind = bytes[row * (columns + 1)] ?? 0;
+    for (let column = 0; column < columns; column += 1) {
+      const offset = row * columns + column;
+      const left = column > 0 ? (result[offset - 1] ?? 0) : 0;
+      const above = row > 0 ? (result[offset - columns] ?? 0) : 0;
+      const corner = column > 0 && row > 0 ? (result[offset - columns - 1] ?? 0) : 0;
+      const raw = bytes[row * (columns + 1) + 1 + column] ?? 0;
+      result[offset] = raw + predictByte(kind, left, above, corner);
+    }
+  }
+  return result;
+};
+
+const predictByte = (kind: number, left: number, above: number, corner: number): number => {
+  if (kind === 1) return left;
+  if (kind === 2) return above;
+  if (kind === 3) return (left + above) >> 1;
+  if (kind !== 4) return 0;
+  const guess = left + above - corner;
+  const distances = [left, above, corner].map((value) => Math.abs(guess - value));
+  const nearest = Math.min(...distances);
+  return [left, above, corner][distances.indexOf(nearest)] ?? 0;
+};

@@ -1,0 +1,133 @@
+import type { TableNote } from "../../../../schemas/documents/table.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import { spreadsheetMessages } from "../../messages/spreadsheet.messages.ts";
+import type { TableRefusal } from "../../pure/tables/rows-by-header.ts";
+import { DataTable } from "../data-table.tsx";
+import { fieldAriaAttributes, Field, type FieldError } from "../forms/field.tsx";
+import { Notice } from "../notice.tsx";
+import { usePageContext } from "../use-page-context.ts";
+
+type SpreadsheetFieldProps = {
+  readonly errors: readonly FieldError[];
+};
+
+/** A file input for a spreadsheet. Its form must be `multipart/form-data`. */
+export const SpreadsheetField = ({ errors }: SpreadsheetFieldProps) => {
+  const { language } = usePageContext();
+  const file = { language, errors, name: "file", label: spreadsheetMessages[language].file };
+  return (
+    <Field {...file}>
+      <input
+        type="file"
+        id={file.name}
+        name={file.name}
+        accept=".xlsx,.xlsm,.csv,.tsv,.txt"
+        {...fieldAriaAttributes(file)}
+      />
+    </Field>
+  );
+};
+
+/** An invalid cell: its address, its content (`found`) and the expected content (`right`). */
+type CellError = { readonly cell: string; readonly found: string; readonly right: string };
+
+/** Most mistakes repeat from row to row, so a longer list does not help. */
+const maxErrorsShown = 200;
+
+/** Lists the cells that must be fixed before a spreadsheet is accepted, if there are any. */
+export const CellErrorTable = (props: {
+  readonly language: Language;
+  readonly invalidCells: readonly CellError[];
+}) => {
+  const { language, invalidCells } = props;
+  const messages = spreadsheetMessages[language];
+  if (invalidCells.length === 0) return null;
+  const shown = invalidCells.slice(0, maxErrorsShown);
+  return (
+    <>
+      <Notice kind="problem" title={messages.wrongTitle(invalidCells.length)}>
+        <p>{messages.wrongNext}</p>
+      </Notice>
+      <DataTable
+        caption={messages.wrongShown(shown.length, invalidCells.length)}
+        columns={[
+          { key: "cell", title: messages.cell },
+          { key: "found", title: messages.found },
+          { key: "right", title: messages.right },
+        ]}
+        rows={shown.map(({ cell, found, right }) => ({
+          cell,
+          right,
+          found: found === "" ? messages.nothing : found.slice(0, 200),
+        }))}
+      />
+    </>
+  );
+};
+
+/** The messages that depend on the kind of table. */
+type LimitMessages = Readonly<Record<"empty" | "too-large" | "too-many", string>>;
+
+/** Turns a refusal into the error of the file field, or into the cells to correct. */
+export const describeRefusal = (
+  refusal: TableRefusal | undefined,
+  language: Language,
+  limits: LimitMessages,
+): { readonly errors: readonly FieldError[]; readonly cells: readonly CellError[] } => {
+  if (!refusal) return { errors: [], cells: [] };
+  if (refusal.outcome !== "cells")
+    return {
+      errors: [{ field: "file", message: formatRefusal(refusal, language, limits) }],
+      cells: [],
+    };
+  const { faults } = spreadsheetMessages[language];
+  return {
+    errors: [],
+    cells: refusal.cells.map((cell) => ({ ...cell, right: faults[cell.fault] })),
+  };
+};
+
+const formatRefusal = (
+  refusal: Exclude<TableRefusal, { readonly outcome: "cells" }>,
+  language: Language,
+  limits: LimitMessages,
+): string => {
+  const messages = spreadsheetMessages[language];
+  if (refusal.outcome === "no-heads") {
+    const titles = refusal.missing.map((title) => `“${title}”`).join(", ");
+    return refusal.row === undefined
+      ? messages.noHeader(titles)
+      : messages.missingColumns(refusal.row, titles);
+  }
+  if ("title" in refusal) {
+    const format = refusal.outcome === "twice" ? messages.twice : messages.hiddenColumn;
+    return format(refusal.title, refusal.at);
+  }
+  if ("row" in refusal) return messages[refusal.outcome](refusal.row);
+  return { ...messages.unread, ...limits }[refusal.outcome];
+};
+
+/** Says what the reader skipped or converted, if anything. */
+export const TableNotes = (props: {
+  readonly language: Language;
+  readonly notes: readonly TableNote[] | undefined;
+}) => {
+  const { language, notes = [] } = props;
+  const messages = spreadsheetMessages[language];
+  if (notes.length === 0) return null;
+  return (
+    <Notice kind="warning" title={messages.notesTitle}>
+      {notes.map((note) => (
+        <p>
+          <strong>{`${messages.notes[note.kind]} (${note.count})`}</strong>
+          {formatExamples(note)}
+        </p>
+      ))}
+    </Notice>
+  );
+};
+
+const formatExamples = ({ count, examples }: TableNote): string => {
+  const shown = examples.map(({ at, text }) => `${at} ${text === "" ? "" : `“${text}”`}`.trim());
+  return shown.length === 0 ? "" : `: ${shown.join("; ")}${count > shown.length ? "; …" : ""}`;
+};

@@ -1,0 +1,77 @@
+import type { Child } from "hono/jsx";
+import type { Language } from "../../../../schemas/primitives.ts";
+import { assetPaths } from "../../assets/paths.ts";
+import { viewerMessages } from "../../messages/viewer.messages.ts";
+import { usePageContext } from "../use-page-context.ts";
+
+type BesideProps = {
+  /** What is read: left on a wide screen, first on a narrow one. */
+  readonly documents: Child;
+  /** The heading of the form. */
+  readonly title: string;
+  readonly children?: Child;
+};
+
+/** Documents beside a form that stays in sight. Use it in a `board` layout. */
+export const Beside = ({ documents, title, children }: BesideProps) => (
+  <div class="beside">
+    <div>{documents}</div>
+    <section class="answer-side" aria-labelledby="your-answer">
+      <h2 id="your-answer">{title}</h2>
+      {children}
+    </section>
+  </div>
+);
+
+type ViewerProps = {
+  /** The URL of a route that is `frameable`. */
+  readonly href: string;
+  readonly title: string;
+  /** Phones show no PDF in a frame, so they get only the file's link. */
+  readonly isPdf: boolean;
+};
+
+/**
+ * A frame for one document. It starts empty, because without script browsers ignore
+ * `loading="lazy"`. The link loads it, and so does viewer.js once it is visible.
+ */
+export const Viewer = ({ href, title, isPdf }: ViewerProps) => {
+  const { language } = usePageContext();
+  const src = `${href}${href.includes("?") ? "&" : "?"}framed${isPdf ? "#navpanes=0&view=FitH" : ""}`;
+  const name = href.split("/").slice(-3).join("-");
+  return (
+    <div class={isPdf ? "viewer pdf" : "viewer"} data-src={src}>
+      <p>
+        <a href={src} target={name}>
+          {viewerMessages[language].showHere}
+        </a>
+      </p>
+      <iframe name={name} title={title}></iframe>
+    </div>
+  );
+};
+
+type FramedLayoutProps = {
+  readonly language: Language;
+  readonly title: string;
+  readonly children?: Child;
+};
+
+/** The HTML document around a framed page: no header or footer, and links open a new tab. */
+export const FramedLayout = ({ language, title, children }: FramedLayoutProps) => (
+  <html lang={language}>
+    <head>
+      <meta charset="utf-8" />
+      <meta name="viewport" content="width=device-width, initial-scale=1" />
+      <meta name="color-scheme" content="light dark" />
+      <meta name="robots" content="noindex" />
+      <title>{title}</title>
+      <base target="_blank" />
+      <link rel="stylesheet" href={assetPaths.stylesheet} />
+      <script src={assetPaths.viewer} defer></script>
+    </head>
+    <body>
+      <main class="framed">{children}</main>
+    </body>
+  </html>
+);

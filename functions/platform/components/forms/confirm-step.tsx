@@ -1,0 +1,67 @@
+import type { Child } from "hono/jsx";
+import type { FormState } from "../../forms/form.rules.ts";
+import { VersionField } from "../../forms/form.page.tsx";
+import { Button, type ButtonKind, SubmitScope } from "./button.tsx";
+import { CsrfField } from "./field.tsx";
+
+type Props = {
+  /** The form whose fields are the children. Needed if it edits stored values. */
+  readonly form?: FormState;
+  /** Includes radio buttons and checkboxes in the draft. A consent box and a verdict named `answer` stay out. */
+  readonly draftChoices?: boolean;
+  /** The URL that the form posts to. */
+  readonly action: string;
+  /** The submit button's label, which names the action: "Trả lại hồ sơ". */
+  readonly submitLabel: string;
+  readonly kind?: ButtonKind;
+  /**
+   * For a preview page: the `step` value that the submit button posts, and the label of the button
+   * that returns to editing.
+   */
+  readonly preview?: { readonly step: string; readonly edit: string };
+  /** Earlier form input, posted again as hidden fields. */
+  readonly values?: Readonly<Record<string, string | readonly string[]>>;
+  readonly back?: { readonly href: string; readonly label: string } | undefined;
+  /** The consequences of the action and any extra fields, shown above the button. */
+  readonly children?: Child;
+};
+
+/** A confirmation form: the consequences of an action, then a button that names it. */
+export const ConfirmStep = ({
+  form,
+  draftChoices = false,
+  action,
+  submitLabel,
+  kind = "primary",
+  preview,
+  values = {},
+  back,
+  children,
+}: Props) => (
+  <form
+    class="confirm"
+    method="post"
+    action={action}
+    data-draft-choices={draftChoices ? "" : undefined}
+  >
+    <CsrfField />
+    {form && <VersionField form={form} />}
+    {Object.entries(values).flatMap(([name, value]) =>
+      [value].flat().map((item) => <input type="hidden" name={name} value={item} />),
+    )}
+    {children}
+    <div class="acts">
+      <SubmitScope action={action}>
+        <Button kind={kind} {...(preview && { name: "step", value: preview.step })}>
+          {submitLabel}
+        </Button>
+        {preview && (
+          <Button kind="secondary" name="step" value="edit">
+            {preview.edit}
+          </Button>
+        )}
+      </SubmitScope>
+      {back !== undefined && <a href={back.href}>{back.label}</a>}
+    </div>
+  </form>
+);

@@ -1,0 +1,30 @@
+import type { Child } from "hono/jsx";
+import { uiMessages } from "../../messages/ui.messages.ts";
+import { Button } from "./button.tsx";
+import { usePageContext } from "../use-page-context.ts";
+
+type Props = {
+  /** The page's path, without its query string. */
+  readonly action: string;
+  /** The form's accessible name: "Lọc hồ sơ". */
+  readonly label: string;
+  /** Whether a filter is active. Shows a link that clears it. */
+  readonly filtered?: boolean;
+  /** The filter fields. */
+  readonly children?: Child;
+};
+
+/** A filter form for a list. It uses GET, so the result's URL can be bookmarked and shared. */
+export const FilterRow = ({ action, label, filtered = false, children }: Props) => {
+  const { language } = usePageContext();
+  return (
+    <form class="filter" method="get" action={action} role="search" aria-label={label}>
+      {children}
+      <div class="filter-acts">
+        <Button kind="secondary">{uiMessages[language].filter}</Button>
+        {filtered && <a href={action}>{uiMessages[language].clearFilter}</a>}
+      </div>
+      {filtered && <p class="hint">{uiMessages[language].keepFilter}</p>}
+    </form>
+  );
+};

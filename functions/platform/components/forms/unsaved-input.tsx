@@ -1,0 +1,46 @@
+import { formMessages } from "../../forms/form.messages.ts";
+import type { FormState } from "../../forms/form.rules.ts";
+import type { PageContext } from "../../pure/page-context.ts";
+import { ButtonLink } from "./button.tsx";
+import { Layout, PageHead } from "../layout.tsx";
+import { SummaryList } from "../summary-list.tsx";
+
+type Props = { readonly form: Pick<FormState, "fields" | "input" | "language"> };
+
+/** Lists what was typed into a form that can no longer be saved, by label, so that it can be copied. */
+export const UnsavedInput = ({ form: { fields, input, language } }: Props) => {
+  const rows = [...input].flatMap(([name, text]) => {
+    const control = fields[name]?.control;
+    // A field that the form no longer declares is told from a token by its spaces.
+    const isTyped = control
+      ? ["text", "prose", "date"].includes(control.kind) && text.trim() !== ""
+      : /\S\s+\S/u.test(text);
+    const label = [control?.section, control?.label].filter(Boolean).join(" – ") || "–";
+    return isTyped ? [{ label, value: <span class="as-typed">{text}</span> }] : [];
+  });
+  return rows.length === 0 ? null : (
+    <section aria-labelledby="typed">
+      <h2 id="typed">{formMessages[language].typed}</h2>
+      <SummaryList rows={rows} />
+    </section>
+  );
+};
+
+type PageProps = Props & {
+  readonly pageContext: PageContext;
+  /** What happened in the meantime. */
+  readonly lead?: string;
+  readonly back: { readonly href: string; readonly label: string };
+};
+
+/** Answers a submission that came too late. A redirect would lose its text and delete its draft. */
+export const UnsavedInputPage = ({ pageContext, form, lead, back }: PageProps) => {
+  const title = formMessages[pageContext.language].tooLateTitle;
+  return (
+    <Layout pageContext={pageContext} title={title}>
+      <PageHead title={title} lead={lead} />
+      <UnsavedInput form={form} />
+      <ButtonLink href={back.href}>{back.label}</ButtonLink>
+    </Layout>
+  );
+};

@@ -1,0 +1,88 @@
+import type { Language } from "../../../../schemas/primitives.ts";
+import { uiMessages } from "../../messages/ui.messages.ts";
+import { Button } from "./button.tsx";
+
+/** A presigned POST form with which the browser uploads directly to S3. */
+export type PresignedUploadForm = {
+  readonly url: string;
+  readonly fields: Readonly<Record<string, string>>;
+  /** The maximum file size in bytes. */
+  readonly maxBytes: number;
+};
+
+type Props = {
+  readonly language: Language;
+  /** Identifies the upload. Must be unique on the page. */
+  readonly name: string;
+  readonly label: string;
+  /** The file types that the picker offers. Defaults to all types allowed in a dossier. */
+  readonly accept?: string;
+  readonly form: PresignedUploadForm;
+  readonly submitLabel: string;
+  /**
+   * Lets the script upload up to `max` files. S3 takes one per request, so plain HTML offers one.
+   */
+  readonly several?: { readonly max: number; readonly tooMany: string };
+};
+
+const defaultAccept =
+  ".pdf,.docx,.jpg,.jpeg,.png,.webp,.heic,application/pdf,application/vnd.openxmlformats-officedocument.wordprocessingml.document,image/jpeg,image/png,image/webp";
+
+/**
+ * A form that uploads files directly to S3. The script sends a file as soon as it is chosen. Without
+ * it, the stylesheet shows the warning while the required input has a file.
+ */
+export const UploadForm = ({
+  language,
+  name,
+  label,
+  accept = defaultAccept,
+  form,
+  submitLabel,
+  several,
+}: Props) => {
+  const messages = uiMessages[language];
+  return (
+    <form
+      class="upload"
+      method="post"
+      action={form.url}
+      enctype="multipart/form-data"
+      data-upload=""
+      data-at-once={messages.uploadsAtOnce}
+      data-uploading={messages.uploading}
+      data-uploaded={messages.uploaded}
+      data-failed={messages.uploadFailed}
+      data-expired={messages.uploadExpired}
+      data-max-files={several?.max}
+      data-too-many={several?.tooMany}
+      data-largest={form.maxBytes}
+      data-too-large={messages.uploadTooLarge(Math.floor(form.maxBytes / 1024 ** 2))}
+    >
+      {Object.entries(form.fields).map(([field, value]) => (
+        <input type="hidden" name={field} value={value} />
+      ))}
+      {/* S3 substitutes the file name here, unless the script already has. */}
+      <input type="hidden" name="x-amz-meta-name" value="${filename}" />
+      <label class="hidden" for={`${name}-file`}>
+        {label}
+      </label>
+      {/* S3 ignores fields after the file, so the file comes last. */}
+      <input type="file" id={`${name}-file`} name="file" accept={accept} required />
+      <Button kind="secondary">{submitLabel}</Button>
+      <div class="unsent">
+        <strong role="alert">{messages.uploadUnsent(submitLabel)}</strong>
+        <button class="plain" type="reset">
+          {messages.uploadDiscard}
+        </button>
+      </div>
+    </form>
+  );
+};
+
+/** Without script an expired form ends on S3's own error page, so its meaning is given beforehand. */
+export const UploadExpiryNote = ({ language }: Pick<Props, "language">) => (
+  <noscript>
+    <p class="hint">{uiMessages[language].uploadMayExpire}</p>
+  </noscript>
+);

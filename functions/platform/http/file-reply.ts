@@ -1,0 +1,42 @@
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { TurnedPhotoPage } from "../components/documents/turned-photo.tsx";
+import { WordTextPage } from "../components/documents/word-text.tsx";
+import { isFramedRequest } from "./framing.ts";
+import type { PageContext } from "../pure/page-context.ts";
+import { htmlReply, type Reply, seeOther } from "../reply.ts";
+
+/** Opens a stored file at its signed URL. A turned photo gets a page, because its bytes never change. */
+export const fileReply = async (
+  file: Pick<AcceptedFile, "name" | "turned">,
+  url: string,
+): Promise<Reply> =>
+  file.turned === undefined ? seeOther(url) : await htmlReply(TurnedPhotoPage({ file, url }));
+
+type StoredFile = Parameters<Deps["files"]["createViewUrl"]>[0] & Pick<AcceptedFile, "turned">;
+
+/** Builds the reply for a stored file, given its signed URL. */
+export type FileOpener = (file: StoredFile, url: string) => Promise<Reply>;
+
+type FileRequest = { readonly query: URLSearchParams; readonly pageContext: PageContext };
+
+/** Chooses how a request opens a file. In a frame, no file is downloaded: Word is shown as text. */
+export const fileOpenerFor = (
+  deps: Pick<Deps, "files" | "readWordText">,
+  request: FileRequest,
+): FileOpener =>
+  isFramedRequest(request) ? framedFileReply(deps, request.pageContext.language) : fileReply;
+
+const framedFileReply =
+  (deps: Pick<Deps, "files" | "readWordText">, language: Language): FileOpener =>
+  async (file, url) => {
+    if (file.type === "pdf") return seeOther(url);
+    if (file.type !== "docx" && file.type !== "heic")
+      return htmlReply(TurnedPhotoPage({ file, url }));
+    // Signing the URL has verified the hash of this version.
+    const stored =
+      file.type === "docx" ? await deps.files.download(file.key, file.versionId) : undefined;
+    const text = typeof stored === "object" ? deps.readWordText(stored.bytes) : undefined;
+    return htmlReply(WordTextPage({ language, name: file.name, text }));
+  };

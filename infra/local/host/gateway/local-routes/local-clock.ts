@@ -1,0 +1,68 @@
+import type { IncomingMessage } from "node:http";
+import * as z from "zod";
+import type { VirtualClock } from "../../clock.ts";
+import { readLimitedBody } from "../limited-body.ts";
+import { jsonReply, seeOther, type Reply } from "../reply.ts";
+
+const ClockMove = z.union([
+  z.object({ advance: z.string() }),
+  z.object({ to: z.iso.datetime({ offset: true }) }),
+]);
+
+const maxAdvanceMs = 10 * 366 * 86_400_000;
+
+/**
+ * Creates the `/_local/clock` handler: GET shows the virtual clock, and POST advances it by a
+ * duration or to a time.
+ */
+export const createClockHandler =
+  (clock: VirtualClock) =>
+  async (request: IncomingMessage): Promise<Reply> => {
+    const clockState = () => ({ now: new Date(clock.now()).toISOString(), offset: clock.offset() });
+    if (request.method !== "POST") return jsonReply(200, clockState());
+
+    const text = (await readLimitedBody(request))?.toString() ?? "";
+    // Detect JSON by content, because curl sends a form content type by default.
+    const isForm = !text.trimStart().startsWith("{");
+    const move = ClockMove.safeParse(
+      isForm ? Object.fromEntries(new URLSearchParams(text)) : parseJson(text),
+    );
+    if (!move.success) return badRequest('say {"advance":"P3D"} or {"to":"2026-10-12T08:00:00Z"}');
+    const milliseconds =
+      "advance" in move.data
+        ? parseDurationMs(move.data.advance)
+        : Date.parse(move.data.to) - clock.now();
+    if (milliseconds === undefined) return badRequest("not an ISO 8601 duration of days and times");
+    if (milliseconds < 0) return badRequest("the clock goes forward only");
+    if (milliseconds > maxAdvanceMs) return badRequest("ten years at most");
+
+    await clock.advance(milliseconds);
+    return isForm ? seeOther("/_local") : jsonReply(200, clockState());
+  };
+
+const badRequest = (detail: string) =>
+  jsonReply(400, { title: "The clock was not moved", status: 400, detail });
+
+const parseJson = (text: string): unknown => {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+};
+
+const durationPattern =
+  /^P(?=\d|T\d)(?:(\d+)W)?(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/;
+const unitMs = [604_800_000, 86_400_000, 3_600_000, 60_000, 1000];
+
+/**
+ * Parses an ISO 8601 duration such as `P3D` or `PT1H30M` to milliseconds, or returns `undefined`.
+ * Months and years are rejected because their length varies.
+ */
+const parseDurationMs = (duration: string): number | undefined => {
+  const parts = durationPattern.exec(duration)?.slice(1);
+  return parts?.reduce(
+    (sum, part: string | undefined, index) => sum + Number(part ?? 0) * (unitMs[index] ?? 0),
+    0,
+  );
+};

@@ -1,0 +1,63 @@
+import {
+  type Locale,
+  markup,
+  type Markup,
+  renderPlainPage,
+} from "../../../emulators/plain-page.ts";
+import { localMessages } from "../../../emulators/local-pages.messages.ts";
+
+export type SignInUser = {
+  readonly email: string;
+  readonly name: string;
+  /** The heading that the user is grouped under, usually their organisation. */
+  readonly roles: string;
+  /** The user's role there, as the registry names it. */
+  readonly role?: string | undefined;
+};
+
+type PeoplePageProps = {
+  readonly locale: Locale;
+  readonly people: readonly SignInUser[];
+  /** The submitted address, if it is not in the registry. */
+  readonly unknownEmail?: string | undefined;
+};
+
+const maxExpandedGroupSize = 16;
+
+/** Renders the local sign-in page: a button per demo user and a field for any other address. */
+export const renderPeoplePage = ({ locale, people, unknownEmail }: PeoplePageProps): string => {
+  const messages = localMessages[locale.language].people;
+  const groups = Map.groupBy(people, ({ roles }) => roles);
+  return renderPlainPage({
+    locale,
+    title: messages.title,
+    body: markup`
+<h1>${messages.title}</h1>
+<p class="muted">${messages.lead}</p>
+<form method="post" action="/_local/sign-in">
+${[...groups].map(([roles, members]) => renderGroup(locale, roles, members))}
+</form>
+<h2>${messages.other}</h2>
+<form method="post" action="/_local/sign-in">
+${unknownEmail !== undefined && markup`<p class="error" id="wrong">${messages.unknown(unknownEmail)}</p>`}
+<label for="email">${messages.email}</label>
+<input id="email" name="email" type="email" autocomplete="username" required${unknownEmail !== undefined && markup` aria-invalid="true" aria-describedby="wrong" value="${unknownEmail}"`}>
+<button class="button">${messages.signIn}</button>
+</form>`,
+  });
+};
+
+const renderGroup = (
+  { language }: Locale,
+  roles: string,
+  members: readonly SignInUser[],
+): Markup => {
+  const messages = localMessages[language].people;
+  const list = markup`<ul class="rows">${members.map((user) => renderRow(user, messages.roles.get(user.role ?? "")))}</ul>`;
+  const heading = roles !== "" && markup`<h2>${roles}</h2>`;
+  if (members.length <= maxExpandedGroupSize) return markup`${heading}${list}`;
+  return markup`${heading}<details><summary>${messages.count(members.length)}</summary>${list}</details>`;
+};
+
+const renderRow = ({ email, name }: SignInUser, roleLabel: string | undefined) =>
+  markup`<li><button class="row" name="email" value="${email}"><b>${name}</b><small>${roleLabel === undefined ? email : `${roleLabel} · ${email}`}</small></button></li>`;

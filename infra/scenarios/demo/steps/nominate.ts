@@ -1,0 +1,218 @@
+import { getAward, type AwardCode } from "../../../../schemas/catalogue/awards.ts";
+import { waitForEmailedLink } from "../mailbox.ts";
+import type { DossierFile } from "../sample-documents.ts";
+import { submitSelfScores } from "../score.ts";
+import {
+  type BrowserPage,
+  signedInBrowser,
+  stableId,
+  pollUntil,
+  type SimulatedBrowser,
+  createBrowser,
+} from "../browser.ts";
+
+/** The data that a simulated officer enters and uploads for one nomination. */
+export type NominationInput = {
+  readonly name: string;
+  readonly officer: string;
+  readonly season: string;
+  readonly award: AwardCode;
+  /** Set for an individual; omitted when the whole unit is nominated. */
+  readonly person?: { readonly name: string; readonly position: string };
+  readonly achievements: string;
+  readonly earlierAwards: string;
+  readonly merit?: string | undefined;
+  readonly files: readonly DossierFile[];
+  /** The sample nominee whose points are used for self-scoring, if the award needs scores. */
+  readonly scoredAs?: string;
+  /** The answers from which the report and letter are generated, and the head who confirms them. */
+  readonly report?: Report | undefined;
+};
+
+type Report = {
+  readonly about: string;
+  readonly methods: string;
+  readonly figures: Readonly<Record<string, string>>;
+  readonly head: { readonly name: string; readonly email: string };
+};
+
+const postsTo = (page: BrowserPage, path: string) => (form: { readonly action: string }) =>
+  new URL(form.action).pathname === path && page.status < 500;
+
+export const demoNominationId = (season: string, award: string, name: string): string =>
+  stableId("n", `${season} ${award} ${name}`);
+
+/** Creates a draft nomination through the pages, fills in its text and returns its id. */
+export const draftNomination = async (
+  baseUrl: string,
+  nomination: NominationInput,
+): Promise<string> => {
+  const officer = await signedInBrowser(baseUrl, nomination.officer);
+  const { season, award, person } = nomination;
+  const id = demoNominationId(season, award, nomination.name);
+  const start = await officer.open(`/nominations/new?season=${season}&award=${award}`);
+  const started = await officer.send(start, postsTo(start, "/nominations/new"), {
+    id,
+    ...(person
+      ? { who: "person", personName: person.name, position: person.position }
+      : { who: "unit" }),
+  });
+  if (started.status >= 400) throw new Error(`Starting nomination ${id} failed: ${started.text}`);
+  const details = `/nominations/${id}/details`;
+  const page = new URL(started.url).pathname === details ? started : await officer.open(details);
+  if (!page.forms.some(postsTo(page, details))) return id;
+  const { achievements, earlierAwards, merit, report } = nomination;
+  const texts = { achievements, earlierAwards, ...(merit !== undefined && { merit }) };
+  await saveDetails(officer, page, report ? { ...texts, ...reportTexts(report) } : texts);
+  if (report) {
+    const figures = await officer.open(`/nominations/${id}/details?part=figures`);
+    await saveDetails(officer, figures, report.figures);
+  }
+  const { officer: address, scoredAs } = nomination;
+  if (scoredAs !== undefined)
+    await submitSelfScores(baseUrl, id, { officer: address, nominee: scoredAs });
+  return id;
+};
+
+const reportTexts = ({ about, methods }: Report) => ({ about, methods });
+
+const saveDetails = async (
+  officer: SimulatedBrowser,
+  page: BrowserPage,
+  fields: Readonly<Record<string, string>>,
+) => {
+  const saved = await officer.send(page, postsTo(page, new URL(page.url).pathname), fields);
+  if (saved.status >= 400) throw new Error(`Saving the nomination details failed: ${saved.text}`);
+};
+
+/**
+ * Completes a dossier: the unit's head confirms the generated documents, and the officer uploads
+ * the rest.
+ */
+export const completeDossier = async (
+  baseUrl: string,
+  id: string,
+  nomination: NominationInput,
+): Promise<void> => {
+  await confirmByHead(baseUrl, id, nomination);
+  await uploadAndWaitForChecks(baseUrl, id, nomination.officer, nomination.files);
+};
+
+/**
+ * Asks the unit's head to confirm the generated report and letter. Returns the emailed link, or
+ * undefined if there is nothing to confirm.
+ */
+export const requestHeadConfirmation = async (
+  baseUrl: string,
+  id: string,
+  { officer, award, report }: NominationInput,
+): Promise<string | undefined> => {
+  const browser = await signedInBrowser(baseUrl, officer);
+  const path = `/nominations/${id}/report`;
+  const page = await browser.open(path);
+  if (!report || !page.forms.some(postsTo(page, path))) return undefined;
+  const { name, email } = report.head;
+  await browser.send(page, postsTo(page, path), { who: "other", headName: name, headEmail: email });
+  return waitForEmailedLink(baseUrl, email, "report", getAward(award).name.vi);
+};
+
+/** Has the unit's head confirm the generated report and letter, if the dossier has them. */
+export const confirmByHead = async (
+  baseUrl: string,
+  id: string,
+  nomination: NominationInput,
+): Promise<void> => {
+  const link = await requestHeadConfirmation(baseUrl, id, nomination);
+  if (link === undefined) return;
+  const head = createBrowser(baseUrl);
+  const report = await head.open(link);
+  const confirmed = await head.send(report, postsTo(report, link), { consent: "yes" });
+  if (!confirmed.text.includes("Đã xác nhận"))
+    throw new Error(`Confirming the report failed: ${confirmed.text}`);
+};
+
+/** Uploads a dossier's missing files and waits until they have been checked. */
+export const uploadAndWaitForChecks = async (
+  ...dossier: Parameters<typeof uploadFiles>
+): Promise<void> => {
+  await uploadFiles(...dossier);
+  await waitForFileChecks(...dossier);
+};
+
+/** Uploads a dossier's files directly to S3, skipping those already listed. */
+export const uploadFiles = async (
+  baseUrl: string,
+  id: string,
+  officer: string,
+  files: readonly DossierFile[],
+): Promise<void> => {
+  const browser = await signedInBrowser(baseUrl, officer);
+  const path = `/nominations/${id}/files`;
+  const page = await browser.open(path);
+  for (const file of requestedFiles(page, files)) await uploadFile(browser, page, file);
+};
+
+/** Waits until a dossier's uploads have been checked and appear on its files page. */
+export const waitForFileChecks = async (
+  baseUrl: string,
+  id: string,
+  officer: string,
+  files: readonly DossierFile[],
+): Promise<void> => {
+  const browser = await signedInBrowser(baseUrl, officer);
+  await pollUntil(
+    `the checks of the files of ${id}`,
+    async () => {
+      const page = await browser.open(`/nominations/${id}/files`);
+      const { text } = page;
+      return (
+        requestedFiles(page, files).every(({ fileName }) => text.includes(fileName)) || undefined
+      );
+    },
+    pollIntervalMs,
+  );
+};
+
+/**
+ * Drops the score sheet if the page does not ask for one: where the cluster has a scale, points
+ * replace it.
+ */
+const requestedFiles = (page: BrowserPage, files: readonly DossierFile[]) =>
+  files.filter((file) => file.slot !== "score-sheet" || findUploadForm(page, file));
+
+const pollIntervalMs = 200;
+
+const findUploadForm = ({ forms }: BrowserPage, { slot }: Pick<DossierFile, "slot">) =>
+  forms.find(
+    ({ multipart, fields }) => multipart && (fields.get("key") ?? "").includes(`/${slot}/`),
+  );
+
+const uploadFile = async (browser: SimulatedBrowser, page: BrowserPage, file: DossierFile) => {
+  if (page.text.includes(file.fileName)) return;
+  const form = findUploadForm(page, file);
+  if (!form) throw new Error(`The page has no upload form for ${file.slot}: ${page.text}`);
+  form.fields.set("x-amz-meta-name", encodeURIComponent(file.fileName));
+  form.fields.set("success_action_redirect", ""); // Skip the redirect: the page is loaded once, after the last upload.
+  const sent = await browser.upload(form, file);
+  if (sent.status >= 400)
+    throw new Error(`S3 rejected the upload of ${file.fileName}: ${sent.text}`);
+};
+
+/**
+ * Submits a nomination, or resubmits a returned one. Does nothing if that submission was already
+ * made.
+ */
+export const submitNomination = async (
+  baseUrl: string,
+  id: string,
+  email: string,
+  which: "first" | "again" = "first",
+): Promise<void> => {
+  const officer = await signedInBrowser(baseUrl, email);
+  const path = `/nominations/${id}/submit`;
+  const page = await officer.open(path);
+  const returned = page.title.includes("nộp lại");
+  if (!page.forms.some(postsTo(page, path)) || returned !== (which === "again")) return;
+  const sent = await officer.send(page, postsTo(page, path));
+  if (sent.status >= 400) throw new Error(`Submitting nomination ${id} failed: ${sent.text}`);
+};

@@ -1,0 +1,160 @@
+import { parse } from "node-html-parser";
+import * as z from "zod";
+import { demoUsers } from "../demo-users.ts";
+import { waitForEmailedLink } from "../mailbox.ts";
+import {
+  type Form,
+  type BrowserPage,
+  signedInBrowser,
+  pollUntil,
+  type SimulatedBrowser,
+  createBrowser,
+} from "../browser.ts";
+
+type ReviewAnswer =
+  | {
+      readonly answer: "approve";
+      readonly score?: string;
+      /** Returns extra field values to submit with the prefilled form. */
+      readonly extraFields?: (form: Form) => Readonly<Record<string, string>>;
+    }
+  | { readonly answer: "return"; readonly slot: string; readonly reason: string };
+
+/** Opens a reviewer's list of pending reviews through their newest emailed link. */
+const openReviews = async (baseUrl: string, address: string): Promise<BrowserPage> =>
+  createBrowser(baseUrl).open(await waitForEmailedLink(baseUrl, address, "review", ""));
+
+/**
+ * Returns the link of the first row that contains every comma-separated part of `searchText`, in
+ * any order.
+ */
+const findRowLink = ({ html }: BrowserPage, searchText: string): string | undefined =>
+  parse(html)
+    .querySelectorAll("ul.tasks li")
+    .find(({ textContent }) => searchText.split(", ").every((part) => textContent.includes(part)))
+    ?.querySelector("a")
+    ?.getAttribute("href");
+
+/** Waits until a review that matches `searchText` is on a reviewer's list, and returns its path. */
+export const waitForReviewPath = (
+  baseUrl: string,
+  address: string,
+  searchText: string,
+): Promise<string> =>
+  pollUntil(
+    `${searchText} on the list of ${address}`,
+    async () => findRowLink(await openReviews(baseUrl, address), searchText),
+    pollIntervalMs,
+  );
+
+const pollIntervalMs = 100;
+
+/**
+ * Answers one nominee's review from the reviewer's emailed list and returns the review's path.
+ * Returns "" if it was already answered.
+ */
+export const reviewByMail = (
+  baseUrl: string,
+  address: string,
+  nominee: string,
+  answer: ReviewAnswer,
+): Promise<string> =>
+  pollUntil(
+    `the answer of ${address} about ${nominee}`,
+    async () => {
+      const path = findRowLink(await openReviews(baseUrl, address), nominee);
+      if (path === undefined) return (await isAnswered(baseUrl, address, nominee)) ? "" : undefined;
+      const resultPage = await reviewByLink(baseUrl, path, answer);
+      return resultPage.text.includes("Đã ghi ý kiến") ? path : undefined;
+    },
+    pollIntervalMs,
+  );
+
+const OpenNominations = z.object({
+  items: z.array(
+    z.object({
+      state: z.string(),
+      stage: z.string().optional(),
+      nominee: z.object({ name: z.string() }),
+    }),
+  ),
+});
+
+/** Checks, as the desk, whether a nominee has left the reviewer's stage. */
+const isAnswered = async (baseUrl: string, address: string, nominee: string): Promise<boolean> => {
+  const [name = ""] = nominee.split(", ");
+  const desk = await signedInBrowser(baseUrl, demoUsers.desk);
+  const list = await desk.download(
+    `/api/v1/nominations?list=open&name=${encodeURIComponent(name)}`,
+  );
+  const { items } = OpenNominations.parse(JSON.parse(Buffer.from(list).toString("utf8")));
+  const stage = address === demoUsers.desk ? "appraisal" : "province-review";
+  return (
+    items.length > 0 &&
+    items.every(
+      (item) => item.state === "returned" || (item.state === "in-stage" && item.stage !== stage),
+    )
+  );
+};
+
+/**
+ * Answers the review at `path` and returns the next page. Does nothing if it was already answered.
+ */
+export const reviewByLink = async (
+  baseUrl: string,
+  path: string,
+  answer: ReviewAnswer,
+): Promise<BrowserPage> => {
+  const reviewer = createBrowser(baseUrl);
+  return submitAnswer(reviewer, await reviewer.open(path), answer);
+};
+
+const submitAnswer = async (
+  reviewer: SimulatedBrowser,
+  page: BrowserPage,
+  answer: ReviewAnswer,
+): Promise<BrowserPage> => {
+  const form = page.forms.find(
+    ({ action, fields: shown }) =>
+      new URL(action).pathname === new URL(page.url).pathname && shown.has("why-text"),
+  );
+  if (!form) return page;
+  const fields =
+    answer.answer === "approve"
+      ? {
+          answer: "approve",
+          ...(answer.score !== undefined && { score: answer.score }),
+          ...answer.extraFields?.(form),
+        }
+      : { answer: "return", [`fix-${answer.slot}`]: "yes", [`why-${answer.slot}`]: answer.reason };
+  const answered = await reviewer.send(page, (candidate) => candidate === form, fields);
+  if (answered.status >= 400 && answered.status !== 409) {
+    throw new Error(`Answering the review “${page.title}” failed: ${answered.text}`);
+  }
+  return answered;
+};
+
+/** Answers `waiting` reviews in sequence, following each answer to the next review. */
+export const reviewAll = async (
+  baseUrl: string,
+  address: string,
+  waiting: number,
+  answer: ReviewAnswer,
+): Promise<void> => {
+  const reviewer = createBrowser(baseUrl);
+  for (let remaining = waiting; remaining > 0;) {
+    let page = await pollUntil(
+      `${remaining} reviews on the list of ${address}`,
+      async () => {
+        const list = await openReviews(baseUrl, address);
+        const first = findRowLink(list, "");
+        return first === undefined ? undefined : reviewer.open(first);
+      },
+      pollIntervalMs,
+    );
+    while (page.forms.some(({ fields }) => fields.has("why-text"))) {
+      page = await submitAnswer(reviewer, page, answer);
+      if (page.text.includes("Đã ghi ý kiến của ông/bà")) remaining -= 1;
+    }
+  }
+};

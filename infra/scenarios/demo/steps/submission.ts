@@ -1,0 +1,84 @@
+import { degrees, PDFDocument, rgb } from "pdf-lib";
+import { type BrowserPage, createBrowser, pollUntil, type SimulatedBrowser } from "../browser.ts";
+import { waitForEmailedLink } from "../mailbox.ts";
+
+/** What a reviewer types, and how many appraised dossiers the list must hold. */
+type SubmissionInput = {
+  readonly number: string;
+  readonly signer: string;
+  readonly dossiers: number;
+  /** Needed if the province has dossiers in several seasons. */
+  readonly list?: { readonly alliance: string; readonly season: string };
+};
+
+/** Draws the submission at `listPath` once its dossiers are appraised, and returns its page. */
+export const drawSubmission = async (
+  reviewer: SimulatedBrowser,
+  listPath: string,
+  { number, signer, dossiers }: SubmissionInput,
+): Promise<BrowserPage> =>
+  pollUntil(`${dossiers} dossiers for submission ${number}`, async () => {
+    const list = await reviewer.open(listPath);
+    const drawn = list.links.find(({ text }) => text.includes(` ${number}/TTr`));
+    if (drawn) return reviewer.open(drawn.href);
+    const form = list.forms.find(({ fields }) => fields.getAll("listed").length === dossiers);
+    return form && reviewer.send(list, (one) => one === form, { number, signer });
+  });
+
+/** Uploads a file for a drawn submission, and returns the page once the file has been checked. */
+export const uploadForSubmission = async (
+  reviewer: SimulatedBrowser,
+  page: BrowserPage,
+  slot: "submission-letter" | "minutes",
+  file: Parameters<SimulatedBrowser["upload"]>[1],
+): Promise<BrowserPage> => {
+  const form = page.forms.find(({ fields }) => fields.get("key")?.includes(`/${slot}/`));
+  if (!form) throw new Error(`No upload form for ${slot} on “${page.title}”: ${page.text}`);
+  const { url } = await reviewer.upload(form, file);
+  return pollUntil(`the check of ${file.fileName}`, async () => {
+    const checked = await reviewer.open(url);
+    return checked.html.includes('http-equiv="refresh"') ? undefined : checked;
+  });
+};
+
+/** Sends a drawn submission, saying how it was signed. */
+export const sendSubmission = (
+  reviewer: SimulatedBrowser,
+  page: BrowserPage,
+  how: "digital" | "scan",
+): Promise<BrowserPage> =>
+  reviewer.send(page, ({ action, multipart }) => !multipart && /\/t-\w+$/u.test(action), { how });
+
+/** Issues a province's submission as a scan, starting from the reviewer's emailed link. */
+export const issueSubmissionByMail = async (
+  baseUrl: string,
+  address: string,
+  input: SubmissionInput,
+): Promise<void> => {
+  const reviewer = createBrowser(baseUrl);
+  const reviews = await reviewer.open(await waitForEmailedLink(baseUrl, address, "review", ""));
+  const listUrl = reviews.links.find(({ href }) => href.endsWith("/submissions"))?.href ?? "";
+  const page = await drawSubmission(
+    reviewer,
+    input.list === undefined ? listUrl : `${listUrl}?${new URLSearchParams(input.list).toString()}`,
+    input,
+  );
+  const drawn = page.links.find(({ href }) => href.endsWith("?file=drawn"));
+  // A scenario that starts again finds it already sent.
+  if (!drawn) return;
+  const uploaded = await uploadForSubmission(reviewer, page, "submission-letter", {
+    fileName: `Tờ trình số ${input.number} - bản quét mẫu.pdf`,
+    mediaType: "application/pdf",
+    bytes: await stampAsSample(await reviewer.download(drawn.href)),
+  });
+  const sent = await sendSubmission(reviewer, uploaded, "scan");
+  if (sent.status !== 200) throw new Error(`Sending the submission failed: ${sent.text}`);
+};
+
+/** Stands in for printing, signing and scanning: marks the first page as a sample. */
+const stampAsSample = async (drawn: Uint8Array): Promise<Uint8Array> => {
+  const document = await PDFDocument.load(drawn, { updateMetadata: false });
+  const stamp = { x: 330, y: 90, size: 22, color: rgb(0.8, 0.1, 0.1), rotate: degrees(8) };
+  document.getPage(0).drawText("DEMO - SAMPLE", stamp);
+  return document.save();
+};

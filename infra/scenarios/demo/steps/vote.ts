@@ -1,0 +1,102 @@
+import { waitForEmailedLink } from "../mailbox.ts";
+import { signedInBrowser, stableId, pollUntil, createBrowser } from "../browser.ts";
+
+export type SessionPlan = {
+  readonly opener: string;
+  readonly season: string;
+  readonly body: "cluster" | "council";
+  readonly title: string;
+  /** Names that must be on the list before it is opened. */
+  readonly candidates: readonly string[];
+  /**
+   * Selects a subset of the offered nominations. Returns undefined while some are still missing.
+   */
+  readonly choose?: (offered: readonly string[]) => readonly string[] | undefined;
+  /** Day and time in Vietnam, `2022-10-16` and `17:00`. */
+  readonly date: string;
+  readonly time: string;
+  readonly note: string;
+  /** The meeting fields of the form, which the minutes print. */
+  readonly meeting?: Readonly<
+    Partial<Record<"meetingForm" | "meetingPlace" | "secretary", string>>
+  >;
+};
+
+export const demoSessionId = (season: string, body: SessionPlan["body"], title: string): string =>
+  stableId("s", `${season} ${body} ${title}`);
+
+/** Opens a session once all candidates are on its list, and returns its id. Idempotent. */
+export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<string> => {
+  const id = demoSessionId(plan.season, plan.body, plan.title);
+  const opener = await signedInBrowser(baseUrl, plan.opener);
+  const existing = await opener.open(`/sessions/${id}`);
+  if (existing.status === 200) return id;
+  const { page, nominations } = await pollUntil(`the list of ${plan.title}`, async () => {
+    const list = await opener.open(`/sessions/new?season=${plan.season}&body=${plan.body}`);
+    const offered = list.forms.flatMap(({ fields }) => fields.getAll("nominations"));
+    const chosen = plan.choose ? plan.choose(offered) : offered;
+    return chosen && plan.candidates.every((name) => list.text.includes(name))
+      ? { page: list, nominations: chosen }
+      : undefined;
+  });
+  const preview = await opener.send(page, ({ fields }) => fields.has("id"), {
+    id,
+    title: plan.title,
+    date: plan.date,
+    time: plan.time,
+    note: plan.note,
+    ...plan.meeting,
+    ...(plan.choose && { nominations, keptReason: "Xét ở phiên sau" }),
+  });
+  if (preview.status >= 400) throw new Error(`Previewing session ${id} failed: ${preview.text}`);
+  const confirmed = { step: "open" };
+  const opened = await opener.send(preview, ({ fields }) => fields.has("id"), confirmed);
+  if (opened.status >= 400) throw new Error(`Opening session ${id} failed: ${opened.text}`);
+  return id;
+};
+
+/** Returns a voter's choice for a nominee name. */
+type ChooseVote = (nominee: string) => "agree" | "disagree" | "abstain";
+
+/** Votes through the emailed ballot link: chooses for each nominee, reviews and casts. */
+export const castByMail = async (
+  baseUrl: string,
+  address: string,
+  title: string,
+  chooseVote: ChooseVote,
+): Promise<void> => {
+  await castByLink(
+    baseUrl,
+    await waitForEmailedLink(baseUrl, address, "ballot", title),
+    chooseVote,
+  );
+};
+
+/** Casts the ballot at a link. Returns false if it was already cast. */
+export const castByLink = async (
+  baseUrl: string,
+  link: string,
+  chooseVote: ChooseVote,
+): Promise<boolean> => {
+  const voter = createBrowser(baseUrl);
+  const ballot = await voter.open(link);
+  const form = ballot.forms.find(({ action }) => action === baseUrl + link);
+  // The page of a cast ballot also has a form, which resends the receipt.
+  if (!form || !ballot.html.includes('value="review"')) return false;
+  const choices: Record<string, string> = { step: "review" };
+  for (const [, id = "", title] of ballot.html.matchAll(
+    /<h2 id="name-([^"]+)">\d+\. ([^<]+)<\/h2>/g,
+  )) {
+    if (ballot.html.includes(`name="choice-${id}"`))
+      choices[`choice-${id}`] = chooseVote(title ?? "");
+  }
+  const review = await voter.send(ballot, (candidate) => candidate === form, choices);
+  if (review.status !== 200)
+    throw new Error(`Submitting the choices on “${ballot.title}” failed: ${review.text}`);
+  const cast = await voter.send(review, ({ action }) => action === baseUrl + link, {
+    step: "cast",
+  });
+  if (cast.status !== 200)
+    throw new Error(`Casting the ballot “${ballot.title}” failed: ${cast.text}`);
+  return true;
+};

@@ -1,0 +1,121 @@
+import * as z from "zod";
+import { Digest, Id, Instant, NonNegativeInt, PositiveInt } from "../primitives.ts";
+import { SlotSchema } from "../catalogue-codes.ts";
+import { SubmittedScores } from "../nominations/scores.ts";
+
+export const FileType = z.enum(["pdf", "docx", "jpeg", "png", "heic", "webp"]);
+export type FileType = z.infer<typeof FileType>;
+
+/** The size limit of a dossier file, enforced by both the upload policy and the file check. */
+export const maxDossierFileBytes = 20 * 1024 * 1024;
+
+/** The maximum number of files in the evidence slot. */
+export const maxEvidenceFiles = 10;
+
+/**
+ * The maximum number of files (photographed pages, PDFs) that make up one document outside the
+ * evidence slot.
+ */
+export const maxFilesPerDocument = 20;
+
+/**
+ * The maximum number of files in one dossier or list. A list's files are copied to each nomination
+ * in one DynamoDB transaction, which allows 100 items: one per file and one per event.
+ */
+export const maxFilesPerDossier = 40;
+
+/** A small upright JPEG as a `data:` URL, so that a page shows it without a further request. */
+export const Thumbnail = z.object({
+  url: z.string().startsWith("data:image/jpeg;base64,"),
+  width: PositiveInt,
+  height: PositiveInt,
+});
+export type Thumbnail = z.infer<typeof Thumbnail>;
+
+/** Which upload form sent a file, and its index among the files that were chosen together. */
+const UploadBatch = z.object({
+  formId: Id,
+  index: NonNegativeInt,
+});
+
+const commonFileFields = {
+  id: Id,
+  nominationId: Id,
+  slot: SlotSchema,
+  /** The uploader's file name, sanitised. For display only, never a path. */
+  name: z.string().min(1).max(120),
+  size: NonNegativeInt,
+  receivedAt: Instant,
+  batch: UploadBatch.optional(),
+};
+
+/** Who confirmed a generated document, and when. */
+export const DocumentConfirmation = z.object({ by: z.string(), email: z.email(), at: Instant });
+export type DocumentConfirmation = z.infer<typeof DocumentConfirmation>;
+
+/**
+ * An uploaded dossier file, accepted or refused by the file check. Accepted content is pinned by S3
+ * key, version and digest.
+ */
+export const DossierFile = z.discriminatedUnion("state", [
+  z.object({
+    ...commonFileFields,
+    state: z.literal("accepted"),
+    type: FileType,
+    mediaType: z.string(),
+    sha256: Digest,
+    pages: PositiveInt.nullable(),
+    key: z.string(),
+    versionId: z.string(),
+    /** Sort key within the slot. Files stored without one come first, oldest first. */
+    position: PositiveInt.optional(),
+    thumbnail: Thumbnail.optional(),
+    /** Degrees clockwise by which a photo is displayed. No hash covers it. */
+    turned: z.literal([90, 180, 270]).optional(),
+    /**
+     * Set on a document generated from the nomination's text. It is removed from the dossier when
+     * that text changes.
+     */
+    confirmed: DocumentConfirmation.optional(),
+    /** Replaced or removed by the officer; kept because earlier dossier versions show it. */
+    removed: z.boolean().default(false),
+  }),
+  z.object({
+    ...commonFileFields,
+    state: z.literal("refused"),
+    reason: z.string(),
+    details: z.array(z.string()),
+    removed: z.boolean().default(false),
+  }),
+]);
+export type DossierFile = z.infer<typeof DossierFile>;
+export type AcceptedFile = Extract<DossierFile, { state: "accepted" }>;
+
+/**
+ * An immutable snapshot of a submitted dossier's text and files, covered by one hash. Review links
+ * are bound to that hash.
+ */
+export const DossierVersion = z.object({
+  nominationId: Id,
+  number: PositiveInt,
+  hash: Digest,
+  nomineeName: z.string(),
+  /** Of an individual; absent before format 5. The record's hash covers it, but `hash` does not. */
+  position: z.string().optional(),
+  achievements: z.string(),
+  earlierAwards: z.string(),
+  merit: z.string().optional(),
+  /**
+   * Who wrote it for the cooperative and who confirmed each part. Absent if the cooperative wrote
+   * it.
+   */
+  written: z.object({ by: z.string(), confirmedBy: z.string() }).optional(),
+  /** The unit's self-assessment against its cluster's scale. */
+  scores: SubmittedScores.optional(),
+  /** In reading order. */
+  fileIds: z.array(Id),
+  /** Set when the hash also covers the order of `fileIds`; absent in formats 1 and 2. */
+  ordered: z.literal(true).optional(),
+  submittedAt: Instant,
+});
+export type DossierVersion = z.infer<typeof DossierVersion>;

@@ -1,0 +1,42 @@
+import { isSlot, type Slot } from "../catalogue/documents/slots.ts";
+import { Id } from "../primitives.ts";
+
+/** The destination encoded in the S3 key of an upload to a dossier or list. */
+export type UploadTarget = {
+  readonly nominationId: Id;
+  readonly slot: Slot;
+  readonly formId: Id;
+  /** The id of the file to replace, or `"all"`. Undefined adds the file. */
+  readonly replaces?: string | undefined;
+  /** The position among files chosen together. Their checks may finish in any order. */
+  readonly index: number;
+};
+
+/**
+ * Builds the S3 key that an upload form signs. The page's script appends `/{index}` for each file.
+ */
+export const buildUploadKey = ({
+  nominationId,
+  slot,
+  formId,
+  replaces,
+}: Omit<UploadTarget, "index">): string =>
+  `incoming/${nominationId}/${slot}/${formId}${replaces === undefined ? "" : `/replace/${replaces}`}`;
+
+const keyPattern = /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+))?(?:\/(\d{1,3}))?$/;
+
+/** Parses an S3 key. Returns undefined if it is not an upload to a dossier or list. */
+export const parseUploadKey = (key: string): UploadTarget | undefined => {
+  const [, nominationId = "", slot = "", formId = "", replaces, index = "0"] =
+    keyPattern.exec(key) ?? [];
+  if (!isSlot(slot) || !Id.safeParse(nominationId).success || !Id.safeParse(formId).success) {
+    return undefined;
+  }
+  return {
+    nominationId,
+    slot,
+    formId,
+    replaces,
+    index: Number(index),
+  };
+};

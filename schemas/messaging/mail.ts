@@ -1,0 +1,134 @@
+import * as z from "zod";
+import { NewLink } from "../auth/link.ts";
+import { Instant, Slug } from "../primitives.ts";
+
+/** Every kind of email. Some are no longer sent but remain in stored records. */
+export const MailKind = z.enum([
+  "daily",
+  "review-asked",
+  "review-recused",
+  "returned",
+  "resubmitted",
+  "submitted",
+  "stage-passed",
+  "ballot-asked",
+  "ballot-receipt",
+  "ballot-reminder",
+  "ballot-extended",
+  "ballot-changed",
+  "voters-unreached",
+  "vote-silent",
+  "session-cancelled",
+  "chair-asked",
+  "opinion-entered",
+  "opinion-to-compare",
+  "deputy-asked",
+  "deputy-named",
+  "mandate-ended",
+  "seat-passed",
+  "sign-asked",
+  "sign-recused",
+  "decided",
+  "amended",
+  "waiting-for-decision",
+  "rejected",
+  "not-chosen",
+  "withdrawn",
+  "lapsed",
+  "reminder",
+  "draft-reminder",
+  "escalated",
+  "frozen",
+  "unfrozen",
+  "session-announced",
+  "result-told",
+  "waiting-for-session",
+  "seat-proposed",
+  "seat-refused",
+  "seat-changed",
+  "passkeys-changed",
+  "sign-in-code",
+  "join-code",
+  "unit-asked",
+  "unit-answered",
+  "facts-asked",
+  "scores-asked",
+  "facts-answered",
+  "report-asked",
+  "report-confirmed",
+  "first-administrator",
+  "question-asked",
+  "question-answered",
+  "office-asked",
+  "objection-code",
+  "objection-raised",
+  "objection-answered",
+  "objections-wait",
+  "pledge-asked",
+  "pledge-admitted",
+  "earlier-award-asked",
+  "earlier-award-answered",
+  "link-resent",
+]);
+export type MailKind = z.infer<typeof MailKind>;
+
+/**
+ * The placeholder in an email body that is replaced with the link token or one-time code when the
+ * email is sent.
+ */
+export const linkTokenPlaceholder = "{link}";
+
+/** An email ready to send. `id` is deterministic and serves as the idempotency key. */
+export const Mail = z.object({
+  id: z.string().regex(/^[a-z0-9-]{8,120}$/),
+  kind: MailKind,
+  to: z.object({ personId: Slug, name: z.string(), email: z.email() }),
+  subject: z.string().min(1).max(200),
+  /** The body as text and HTML. The mailer adds the header and the help line. */
+  text: z.string(),
+  html: z.string(),
+  /**
+   * The ids of the nominations, sessions or decisions whose pages show this email's delivery
+   * status. For a daily digest, the recipient's id.
+   */
+  about: z.array(Slug),
+  /** The link to issue when the email is sent. */
+  link: NewLink.optional(),
+  /** The recipient's earlier links stay valid beside the new one. */
+  keepsLinks: z.literal(true).optional(),
+  /** The email is only informational and has no link, so it is held for the daily digest. */
+  mayWait: z.literal(true).optional(),
+  /** The email is held until this time, and then sent only if its action is still outstanding. */
+  notBefore: Instant.optional(),
+});
+export type Mail = z.infer<typeof Mail>;
+
+/** Why an email failed, where that was not a permanent refusal of its address. */
+export const MailFailure = z.enum(["temporary", "tls", "complaint"]);
+export type MailFailure = z.infer<typeof MailFailure>;
+
+/**
+ * The stored delivery record of an email. It holds the body only until it is sent, and never the
+ * link token.
+ */
+export const MailRecord = z.object({
+  id: z.string(),
+  kind: MailKind,
+  personId: Slug,
+  name: z.string(),
+  subject: z.string(),
+  about: z.array(Slug),
+  at: Instant,
+  /**
+   * `joined`: sent as part of a daily digest. `dropped`: never sent, because its action was no
+   * longer needed.
+   */
+  state: z.enum(["pending", "sent", "joined", "bounced", "dropped"]),
+  waiting: Mail.optional(),
+  failure: MailFailure.optional(),
+  /** The email bounced, but a later one reached the same person. */
+  madeGood: z.literal(true).optional(),
+  /** Older records lack this. */
+  sentAt: Instant.optional(),
+});
+export type MailRecord = z.infer<typeof MailRecord>;

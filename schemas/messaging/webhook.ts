@@ -1,0 +1,65 @@
+import * as z from "zod";
+import { EventKind, NominationEvent } from "../nominations/event.ts";
+import { NominationEnding } from "../nominations/nomination.ts";
+import { StageNameSchema } from "../catalogue-codes.ts";
+import { Id, Instant, Slug, NonNegativeInt } from "../primitives.ts";
+
+/** A webhook subscription that notifies an external system when a nomination progresses. */
+export const Webhook = z.object({
+  id: Id,
+  url: z.url(),
+  /** The shared secret that signs each delivery. */
+  secret: z.string().regex(/^whsec_[A-Za-z0-9+/]{43}=$/),
+  by: z.object({ personId: Slug, name: z.string() }),
+  since: Instant,
+  /** The cursor of the last change delivered. */
+  told: z.string(),
+  toldAt: Instant.optional(),
+  /** Set while the next delivery fails. It is retried until it succeeds. */
+  failing: z.object({ since: Instant, why: z.string() }).optional(),
+  ended: z.literal(true).optional(),
+  version: NonNegativeInt,
+});
+export type Webhook = z.infer<typeof Webhook>;
+
+/**
+ * The event kinds sent to webhooks. They show a nomination's status, but not who reviewed it or
+ * how.
+ */
+export const WebhookEventKind = EventKind.extract([
+  "submitted",
+  "stage-opened",
+  "returned",
+  "resubmitted",
+  "decided",
+  "closed",
+  "amended",
+  "revoked",
+]);
+
+/** An entry in the change feed that webhooks deliver. `placeSK` is its cursor. */
+export const ChangeFeedEntry = NominationEvent.pick({
+  nominationId: true,
+  number: true,
+  at: true,
+  facts: true,
+}).extend({ kind: WebhookEventKind, placeSK: z.string() });
+export type ChangeFeedEntry = z.infer<typeof ChangeFeedEntry>;
+
+/** The body of a webhook delivery, in the format of https://www.standardwebhooks.com. */
+export const WebhookPayload = z.object({
+  type: z.templateLiteral(["nomination.", WebhookEventKind]).or(z.literal("test")),
+  timestamp: Instant,
+  data: z.object({
+    nomination: Id.optional(),
+    award: z.string().optional(),
+    season: Slug.optional(),
+    organisation: Slug.optional(),
+    /** The stage that opened, or that returned the dossier. */
+    stage: StageNameSchema.optional(),
+    ending: NominationEnding.optional(),
+    /** The decision number, in the format that `/verify` accepts. */
+    decision: z.string().optional(),
+  }),
+});
+export type WebhookPayload = z.infer<typeof WebhookPayload>;

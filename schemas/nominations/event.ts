@@ -1,0 +1,95 @@
+import * as z from "zod";
+import { Digest, Id, Instant, Slug, PositiveInt } from "../primitives.ts";
+
+/**
+ * Who caused an audit event: a person in a seat, the system, or a voting body whose members are not
+ * named.
+ */
+export const Actor = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("person"), personId: Slug, role: z.string(), organisationId: Slug }),
+  z.object({ kind: z.literal("system") }),
+  z.object({ kind: z.literal("body"), name: z.string() }),
+]);
+export type Actor = z.infer<typeof Actor>;
+
+/** The kinds of event in a nomination's audit trail. */
+export const EventKind = z.enum([
+  "drafted",
+  "described",
+  /** The unit scored itself against its cluster's scale. */
+  "scored",
+  /** Another alliance of the cluster checked those scores. */
+  "scores-checked",
+  /** The cooperative's officer confirmed or disputed a dossier written on its behalf. */
+  "facts-confirmed",
+  "facts-disputed",
+  /** The head of the unit was asked to confirm its documents, and confirmed or returned them. */
+  "report-asked",
+  "report-confirmed",
+  "report-returned",
+  "file-accepted",
+  "file-refused",
+  "file-removed",
+  "file-moved",
+  "file-turned",
+  "submitted",
+  "stage-opened",
+  "stage-approved",
+  /** The province issued a submission that lists the nomination. */
+  "submission-issued",
+  "stage-escalated",
+  "returned",
+  "rejected",
+  "not-chosen",
+  "voted",
+  /** A session ended without a result for the nomination, which waits for another session. */
+  "undecided",
+  "resubmitted",
+  "withdrawn",
+  "lapsed",
+  /** A reviewer asked the unit a question, and the unit answered. The deadline does not pause. */
+  "question-asked",
+  "question-answered",
+  /** An outside office was consulted about the nominee, and answered. */
+  "office-asked",
+  "office-answered",
+  /** A member of the public objected to the published nomination, and the desk answered. */
+  "objected",
+  "objection-answered",
+  "reminded",
+  "reassigned",
+  /** The holder stayed silent, and the desk or an administrator may act instead. */
+  "passed-on",
+  "frozen",
+  "unfrozen",
+  "mail-bounced",
+  "vote-extended",
+  "decision-drafted",
+  "signed",
+  "decided",
+  "amended",
+  "revoked",
+  "closed",
+]);
+export type EventKind = z.infer<typeof EventKind>;
+
+/**
+ * One entry in a nomination's audit chain. `hash` covers the previous hash and all other fields.
+ */
+export const NominationEvent = z.object({
+  nominationId: Id,
+  number: PositiveInt,
+  kind: EventKind,
+  at: Instant,
+  actor: Actor,
+  /** Short facts for the timeline: stage, slot, reason, file name, decision number. */
+  facts: z.record(z.string(), z.string()),
+  /** Digests of the records written with this event, by name. Older events lack it. */
+  left: z.record(z.string(), Digest).optional(),
+  previous: Digest,
+  hash: Digest,
+});
+export type NominationEvent = z.infer<typeof NominationEvent>;
+
+/** A nomination event before it is numbered and hashed into the audit chain. */
+export type NewEvent = Pick<NominationEvent, "kind" | "at" | "actor" | "facts" | "left">;

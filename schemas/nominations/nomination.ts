@@ -1,0 +1,254 @@
+import * as z from "zod";
+import { Freeze } from "./freeze.ts";
+import {
+  Digest,
+  Email,
+  Id,
+  Instant,
+  StoredLine,
+  LocalDate,
+  StoredProse,
+  Slug,
+  NonNegativeInt,
+  PositiveInt,
+  NonEmptyString,
+} from "../primitives.ts";
+import { Seat } from "../registry/registry.ts";
+import { ScoreSheet } from "./scores.ts";
+import { AchievementReportInput } from "./achievement-report.ts";
+import { AssistedWriting } from "./assisted-writing.ts";
+import {
+  AwardCodeSchema,
+  SlotSchema,
+  StageNameSchema,
+  NomineeKindSchema,
+} from "../catalogue-codes.ts";
+import { Merit } from "./merit.ts";
+import { SubmissionReference } from "../submissions/submission-reference.ts";
+import { WaitHistory } from "../values/wait.ts";
+
+/** The unit or individual proposed for an award. `position` is an individual's job title. */
+export const Nominee = z.object({
+  kind: NomineeKindSchema,
+  name: z.string().min(1).max(200),
+  organisationId: Slug,
+  position: z.string().max(200).optional(),
+  /**
+   * Identifies a person who is not the unit's first of that name: the position that they held when
+   * first told apart. It stays when their position changes.
+   */
+  namesake: z.string().min(1).max(200).optional(),
+  /** How a certificate addresses the person. */
+  salutation: z.enum(["Ông", "Bà"]).optional(),
+});
+export type Nominee = z.infer<typeof Nominee>;
+
+/** The officer's input on the nomination form. Any field may still be empty. */
+export const NominationDetails = z.object({
+  nomineeName: StoredLine.pipe(z.string().max(200)),
+  position: StoredLine.pipe(z.string().max(200)),
+  achievements: StoredProse.pipe(z.string().max(8000)),
+  earlierAwards: StoredProse.pipe(z.string().max(4000)),
+});
+export type NominationDetails = z.infer<typeof NominationDetails>;
+
+/**
+ * The head of a unit, who confirms its documents through an emailed link and needs no account.
+ * `askedBy` requested the confirmation.
+ */
+const UnitHead = z.object({
+  name: z.string().min(1).max(120),
+  email: Email,
+  askedBy: z.string(),
+  /** Why the head sent the documents back instead of confirming them. */
+  returned: z.string().optional(),
+  /** The head has confirmed or sent back. Changing the text afterwards requires a new confirmation. */
+  answered: z.literal(true).optional(),
+});
+type UnitHead = z.infer<typeof UnitHead>;
+
+/** How a cluster voted for a nominee that it chose. Never stored if the counts are secret. */
+export const ClusterVotes = z.object({ agree: NonNegativeInt, basis: NonNegativeInt });
+
+export const PlannedStage = z.object({
+  name: StageNameSchema,
+  secondsToAnswer: PositiveInt,
+});
+export type PlannedStage = z.infer<typeof PlannedStage>;
+
+/** A correction requested when a dossier is returned. Without `slot` it concerns the text. */
+export const ReturnReason = z.object({
+  slot: SlotSchema.optional(),
+  reason: z.string().min(1).max(2000),
+});
+export type ReturnReason = z.infer<typeof ReturnReason>;
+
+/** The result of a stage, also sent to the workflow as the task token's output. */
+export const StageOutcome = z.discriminatedUnion("outcome", [
+  z.object({ outcome: z.literal("advanced") }),
+  z.object({ outcome: z.literal("returned"), reasons: z.array(ReturnReason).min(1) }),
+  z.object({ outcome: z.literal("rejected"), reason: NonEmptyString }),
+  z.object({ outcome: z.literal("not-chosen"), reason: NonEmptyString }),
+  z.object({ outcome: z.literal("withdrawn") }),
+  z.object({ outcome: z.literal("lapsed") }),
+]);
+export type StageOutcome = z.infer<typeof StageOutcome>;
+
+/**
+ * What an amending decision does to an earlier one: correct a clerical error, change its content,
+ * or revoke awards.
+ */
+export const AmendingAct = z.enum(["correct", "change", "revoke"]);
+export type AmendingAct = z.infer<typeof AmendingAct>;
+
+/** The final outcome of a closed nomination. */
+export const NominationEnding = z.enum([
+  "decided",
+  "rejected",
+  "not-chosen",
+  "withdrawn",
+  "lapsed",
+]);
+export type NominationEnding = z.infer<typeof NominationEnding>;
+
+/**
+ * One nominee proposed for one award in one season. `version` is the optimistic lock; `eventCount`
+ * and `chainHead` are the head of its audit chain.
+ */
+export const Nomination = z.object({
+  id: Id,
+  seasonId: Slug,
+  award: AwardCodeSchema,
+  nominee: Nominee,
+  /** The organisation that nominates; its officers own the nomination. */
+  ownerId: Slug,
+  /** The provincial alliance that appraises, and whose cluster votes. */
+  allianceId: Slug,
+  province: NonEmptyString,
+  clusterId: Slug.optional(),
+  /** Built from the answers in `report`, if there is one. */
+  achievements: z.string(),
+  earlierAwards: z.string(),
+  merit: Merit.optional(),
+  report: AchievementReportInput.optional(),
+  /**
+   * The nomination list that created it. Retained after submission only if it was submitted with
+   * that list.
+   */
+  listId: Id.optional(),
+  /** The head of the unit, as named by its officer. */
+  head: UnitHead.optional(),
+  /** Set only if the dossier was written on the cooperative's behalf. */
+  writing: AssistedWriting.optional(),
+  state: z.enum(["draft", "in-stage", "returned", "closed"]),
+  ending: NominationEnding.optional(),
+  endingReason: z.string().optional(),
+  route: z.array(PlannedStage),
+  /** The index in `route` of the current stage, or of the stage that returned it. */
+  current: NonNegativeInt,
+  /**
+   * The stage sequence number: how many stages and revisions have been opened. It identifies the
+   * stage record.
+   */
+  visit: NonNegativeInt,
+  holder: Seat.optional(),
+  since: Instant,
+  due: Instant.optional(),
+  wait: WaitHistory.optional(),
+  returnReasons: z.array(ReturnReason),
+  /** Number of the submitted dossier version; 0 while a first draft. */
+  dossierVersion: NonNegativeInt,
+  dossierHash: Digest.optional(),
+  /** The nominee's classification at first submission, for reports. */
+  standing: z.object({ firstTime: z.boolean(), cooperative: z.boolean() }).optional(),
+  /** Set only if its cluster has a scoring scale. */
+  scoreSheet: ScoreSheet.optional(),
+  /** The unit's self-assessed score at the time of appraisal, if its cluster has a scale. */
+  ownScore: z.int().min(0).max(100).optional(),
+  /** The score given at appraisal, 0–100; breaks a tie in the flag quota. */
+  appraisedScore: z.int().min(0).max(100).optional(),
+  /** The number of consulted offices that raised a concern. */
+  against: PositiveInt.optional(),
+  /**
+   * Set while a complaint or inspection is open. It remains if the nomination ends in the meantime.
+   */
+  frozen: Freeze.optional(),
+  /** The period in which the public may see the nominee and object. */
+  published: z.object({ from: Instant, until: Instant }).optional(),
+  /** Since when an objection has been awaiting an answer. */
+  objected: Instant.optional(),
+  /** The province's submission that lists it. */
+  provinceSubmission: SubmissionReference.optional(),
+  clusterVotes: ClusterVotes.optional(),
+  sessionId: Id.optional(),
+  decisionId: Id.optional(),
+  decisionNumber: z.string().optional(),
+  /** The latest amendment of its award. */
+  amended: z.object({ act: AmendingAct, number: z.string(), date: LocalDate }).optional(),
+  /** How many times its workflow was started. Set if an execution failed. */
+  runs: PositiveInt.optional(),
+  createdAt: Instant,
+  updatedAt: Instant,
+  version: NonNegativeInt,
+  eventCount: NonNegativeInt,
+  chainHead: Digest,
+});
+export type Nomination = z.infer<typeof Nomination>;
+
+const dossierFields = {
+  achievements: true,
+  earlierAwards: true,
+  report: true,
+  scoreSheet: true,
+} as const;
+/**
+ * A nomination as list queries return it. The dossier's texts and scores, which are most of its
+ * size, may be missing.
+ */
+export const ListedNomination = Nomination.partial(dossierFields);
+/** Returns the attribute names that list queries read for a `ListedNomination`. */
+export const listedNominationAttributes = (): readonly string[] =>
+  Object.keys(Nomination.omit(dossierFields).shape);
+export type ListedNomination = z.infer<typeof ListedNomination>;
+
+/** The fields of a nomination that the public may read during its objection period. */
+export const PublishedNomination = Nomination.pick({
+  id: true,
+  seasonId: true,
+  award: true,
+  nominee: true,
+  province: true,
+  state: true,
+}).extend({ published: z.object({ from: Instant, until: Instant }) });
+export type PublishedNomination = z.infer<typeof PublishedNomination>;
+
+/**
+ * The fields that show whom an organisation has nominated for which award, drafts included, and the
+ * outcome.
+ */
+export const NominationSummary = Nomination.pick({
+  seasonId: true,
+  award: true,
+  nominee: true,
+  state: true,
+  ending: true,
+});
+export type NominationSummary = z.infer<typeof NominationSummary>;
+
+/**
+ * The fields of a submitted nomination that reports count. Without `ending` it is still in
+ * progress.
+ */
+export const ReportedNomination = Nomination.pick({
+  id: true,
+  seasonId: true,
+  award: true,
+  nominee: true,
+  allianceId: true,
+  province: true,
+  standing: true,
+  ending: true,
+  ownScore: true,
+  appraisedScore: true,
+});
+export type ReportedNomination = z.infer<typeof ReportedNomination>;

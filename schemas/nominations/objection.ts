@@ -1,0 +1,24 @@
+import * as z from "zod";
+import { Email, Id, Instant, PositiveInt } from "../primitives.ts";
+
+/** An objection to a nomination, before the objector's email address is verified. */
+export const ObjectionInput = z.object({
+  nominationId: Id,
+  name: z.string().min(1).max(120),
+  text: z.string().min(1).max(4000),
+});
+export type ObjectionInput = z.infer<typeof ObjectionInput>;
+
+/**
+ * A verified objection. It is stored outside the nomination's audit trail, which is widely readable
+ * and append-only. Only the desk sees who objected; the text enters the trail with the answer.
+ */
+export const Objection = ObjectionInput.extend({
+  number: PositiveInt,
+  email: Email,
+  /** The nominee's name at the time. */
+  nominee: z.string(),
+  at: Instant,
+  answeredAt: Instant.optional(),
+});
+export type Objection = z.infer<typeof Objection>;

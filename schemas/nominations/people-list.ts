@@ -1,0 +1,35 @@
+import * as z from "zod";
+import { TableNote } from "../documents/table.ts";
+import { Merit } from "./merit.ts";
+import { NominationDetails, Nominee } from "./nomination.ts";
+import { AwardCodeSchema } from "../catalogue-codes.ts";
+import { Id, Instant, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
+
+/** One nominee of an uploaded list, with the number of their spreadsheet row. */
+export const ListedPerson = NominationDetails.extend({
+  row: PositiveInt,
+  merit: Merit.optional(),
+  namesake: Nominee.shape.namesake,
+});
+export type ListedPerson = z.infer<typeof ListedPerson>;
+
+/** A bulk nomination: people uploaded in one spreadsheet for the same award and season. */
+export const PeopleList = z.object({
+  id: Id,
+  /** The nominating organisation. Its officers can see the list. */
+  ownerId: Slug,
+  seasonId: Slug,
+  award: AwardCodeSchema,
+  at: Instant,
+  people: PositiveInt,
+  /** Names that occur more than once and may be duplicates. */
+  namesakes: z.array(z.string()),
+  /** What the reader skipped or converted. */
+  notes: z.array(TableNote).readonly().optional(),
+  /** The target state for every row: only validated, a draft each, or a submitted dossier each. */
+  state: z.enum(["checked", "drafted", "submitted"]),
+  /** How many rows, in order, have reached that state. */
+  done: NonNegativeInt,
+  version: NonNegativeInt,
+});
+export type PeopleList = z.infer<typeof PeopleList>;

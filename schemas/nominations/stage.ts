@@ -1,0 +1,113 @@
+import * as z from "zod";
+import { Actor } from "./event.ts";
+import { Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
+import { Seat } from "../registry/registry.ts";
+import { StageOutcome } from "./nomination.ts";
+import { StageNameSchema } from "../catalogue-codes.ts";
+
+/**
+ * One wait for a person in a nomination's workflow: a stage, or the cooperative's `revision` after
+ * a return. The answer is saved before the workflow is resumed. If resuming fails, the next caller
+ * that finds the nomination still at the answered stage retries it.
+ */
+export const StageRecord = z.object({
+  nominationId: Id,
+  visit: PositiveInt,
+  kind: z.enum(["review", "vote", "signature", "revision"]),
+  stage: StageNameSchema,
+  holder: Seat,
+  /** Holders of the seat who were recused when the stage opened. It is not in their work list. */
+  recused: z.array(Slug).optional(),
+  openedAt: Instant,
+  due: Instant,
+  /** Above 0 once a deadline was missed. Older records count each automatic extension. */
+  escalations: NonNegativeInt,
+  /** The task token of the waiting workflow. Never sent to clients. */
+  taskToken: z.string().optional(),
+  answer: StageOutcome.optional(),
+  answeredAt: Instant.optional(),
+  answeredBy: Actor.optional(),
+  version: NonNegativeInt,
+});
+export type StageRecord = z.infer<typeof StageRecord>;
+
+/** The reasons why an open nomination is stalled, most serious first. */
+export const stallKinds = [
+  /** Its workflow could not be resumed from the state in the record. */
+  "adrift",
+  /** It waits for a cluster vote, but its alliance is in no cluster. */
+  "no-cluster",
+  /** The responsible seat is vacant, or its holders are recused. */
+  "vacant",
+  "recused",
+  /** Emails to the holder bounced or have not been sent. */
+  "unreached",
+  /** Too few voters of its session were reached for a quorum. */
+  "short",
+  /** Its vote ended without a result, for example without a quorum, and no new one has started. */
+  "undecided",
+  "overdue",
+  /** The holder started but did not finish. */
+  "begun",
+  /** A question about it is unanswered. */
+  "asked",
+] as const;
+/** The reason why a nomination is stalled. */
+export type StallKind = (typeof stallKinds)[number];
+
+/** Why a vote produced no result for a nomination that is not frozen. */
+export const UndecidedReason = z.enum([
+  "no-quorum",
+  "nobody-may-vote",
+  "ballots-damaged",
+  "chair-silent",
+]);
+export type UndecidedReason = z.infer<typeof UndecidedReason>;
+
+/** Why a nomination is stalled, as of the last sweep or the event that caused it. */
+export const Stall = z.object({
+  nominationId: Id,
+  kind: z.enum(stallKinds),
+  since: Instant,
+  /** The people who were not reached or have not answered. */
+  names: z.array(z.string()),
+  /** One of those people whose email address can be corrected. */
+  personId: Slug.optional(),
+  sessionId: Id.optional(),
+  /** Why the vote produced no result. */
+  why: UndecidedReason.optional(),
+  /** A fingerprint of the nomination's state. If it has changed, the stall is evaluated again. */
+  seen: z.string(),
+});
+export type Stall = z.infer<typeof Stall>;
+
+/** The finished drafts that were not submitted by their season's deadline. */
+export const MissedDrafts = z.object({ seasonId: Slug, due: Instant, nominationIds: z.array(Id) });
+export type MissedDrafts = z.infer<typeof MissedDrafts>;
+
+/**
+ * The number of a season's nominations that have waited at one stage and organisation since the
+ * same date.
+ */
+export const WaitingCount = z.object({
+  seasonId: Slug,
+  /** A stage, or the unit's response to a return. */
+  awaited: z.union([StageNameSchema, z.literal("revision")]),
+  /**
+   * The responsible organisation. Units have few nominations each, so they are grouped under their
+   * alliance.
+   */
+  placeId: Slug,
+  since: LocalDate,
+  /** Absent for frozen nominations, which cannot be overdue. */
+  due: LocalDate.optional(),
+  count: PositiveInt,
+});
+export type WaitingCount = z.infer<typeof WaitingCount>;
+
+/** The waiting counts of all seasons and places together, as of the sweep at `at`. */
+export const WaitingTotals = z.object({
+  at: Instant,
+  totals: z.array(WaitingCount.pick({ awaited: true, due: true, count: true })),
+});
+export type WaitingTotals = z.infer<typeof WaitingTotals>;

@@ -1,0 +1,39 @@
+import * as z from "zod";
+import { isAwardCode } from "../catalogue/awards.ts";
+import {
+  Campaign,
+  Cluster,
+  Organisation,
+  PastAward,
+  Person,
+  PersonRole,
+  Season,
+} from "./registry.ts";
+
+const KnownAward = z.string().refine((code): boolean => isAwardCode(code), {
+  error: ({ input }) => `there is no award "${String(input)}"`,
+});
+
+/**
+ * A season in a data file. Unknown award codes are rejected, because the season could never offer
+ * them.
+ */
+const NewSeason = Season.extend({
+  awards: z.array(KnownAward).min(1),
+  openToCooperatives: z.array(KnownAward).optional(),
+});
+
+/** The version of the registry's storage layout. Raising it makes a data file load again. */
+export const registryLayoutVersion = 12;
+
+/** The contents of a registry data file. Loading it is idempotent. */
+export const RegistryFile = z.object({
+  organisations: z.array(Organisation).default([]),
+  people: z.array(Person).default([]),
+  roles: z.array(PersonRole).default([]),
+  clusters: z.array(Cluster).default([]),
+  campaigns: z.array(Campaign).default([]),
+  seasons: z.array(NewSeason).default([]),
+  pastAwards: z.array(PastAward.omit({ entry: true })).default([]),
+});
+export type RegistryFile = z.infer<typeof RegistryFile>;

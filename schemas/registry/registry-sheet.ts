@@ -1,0 +1,56 @@
+import * as z from "zod";
+import { TableNote } from "../documents/table.ts";
+import { Mail } from "../messaging/mail.ts";
+import { Id, Instant, Slug } from "../primitives.ts";
+import { Organisation, Person, PersonRole } from "./registry.ts";
+
+export type UnitWithOfficers = {
+  readonly organisation: Organisation;
+  readonly officers: readonly Person[];
+};
+
+/** The number of changes that importing a spreadsheet of cooperatives makes. */
+export const RegistryImportCounts = z.object({
+  added: z.int(),
+  corrected: z.int(),
+  ended: z.int(),
+  unchanged: z.int(),
+  /** The number of people who become officers. */
+  officers: z.int(),
+});
+export type RegistryImportCounts = z.infer<typeof RegistryImportCounts>;
+
+/** The records of one cooperative that a spreadsheet import writes together. */
+export const RegistryImportChange = z.object({
+  organisations: z.array(Organisation),
+  people: z.array(Person),
+  roles: z.array(PersonRole),
+  mails: z.array(Mail),
+});
+export type RegistryImportChange = z.infer<typeof RegistryImportChange>;
+
+/**
+ * A spreadsheet import of cooperatives. `checked`: validated but not applied. `counted`: committed,
+ * though its writes may be incomplete.
+ */
+export const RegistryImport = z.object({
+  id: Id,
+  /** The uploader, who alone can see the import. */
+  by: Slug,
+  at: Instant,
+  provinces: z.array(z.string()),
+  /** The length of the registry log before the sheet was compared with the registry. */
+  seen: z.int(),
+  counts: RegistryImportCounts,
+  /** The names of some of the units that the import ends. */
+  ending: z.array(z.string()),
+  /** Some of the new names that differ from another unit's only in accents, with that name. */
+  similar: z.array(z.object({ name: z.string(), resembles: z.string() })).optional(),
+  /** What the reader skipped or converted. */
+  notes: z.array(TableNote).readonly().optional(),
+  /** Whether new officers are notified by email. */
+  tells: z.boolean(),
+  state: z.enum(["checked", "counted"]),
+  committedAt: Instant.optional(),
+});
+export type RegistryImport = z.infer<typeof RegistryImport>;

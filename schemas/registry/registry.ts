@@ -1,0 +1,187 @@
+import * as z from "zod";
+import {
+  signingCapacities,
+  type SigningCapacity,
+} from "../catalogue/documents/signing-capacities.ts";
+import { JoinRecord } from "./joining.ts";
+import { Id, Instant, LocalDate, Slug, PositiveInt, NonEmptyString } from "../primitives.ts";
+
+/** A validity period, inclusive at both ends. Without `until` it is open-ended. */
+const Validity = z.object({ from: LocalDate, until: LocalDate.optional() });
+type Validity = z.infer<typeof Validity>;
+
+export const OrganisationKind = z.enum([
+  "cooperative",
+  "cooperative-union",
+  "credit-fund",
+  "unit",
+  "provincial-alliance",
+  "national-alliance",
+]);
+export type OrganisationKind = z.infer<typeof OrganisationKind>;
+
+/**
+ * The names and addresses that a record had, oldest first, each with the time of the edit that
+ * replaced it. Read it through `asOf`.
+ */
+const FormerFacts = z.array(
+  z.object({ replacedAt: Instant, name: NonEmptyString, place: z.string().optional() }),
+);
+export type FormerFacts = z.infer<typeof FormerFacts>;
+
+/**
+ * An organisation under the name that it had during its validity. Names are reused after mergers,
+ * so the id is its identity, and a successor finds past awards through `predecessors`.
+ */
+export const Organisation = Validity.extend({
+  id: Slug,
+  kind: OrganisationKind,
+  name: NonEmptyString,
+  /** Its former names, under which its earlier awards are still recorded. */
+  calledBefore: z.array(z.string()).optional(),
+  province: NonEmptyString,
+  place: z.string().optional(),
+  formerly: FormerFacts.optional(),
+  /** As on its registration certificate. */
+  registrationNumber: z.string().optional(),
+  /** Set only if it was added through a join request. */
+  joining: JoinRecord.optional(),
+  predecessors: z.array(Slug).default([]),
+  /** For a unit that has ended: the successor that lists it in `predecessors`. */
+  mergedInto: Slug.optional(),
+  /** For a merged alliance: all its records have been transferred to its successor. */
+  followed: z.boolean().optional(),
+  /** Fictional demo data, labelled as such on pages. */
+  sample: z.boolean().default(false),
+});
+export type Organisation = z.infer<typeof Organisation>;
+
+/**
+ * An organisation's entry in its province's search index. `name` is normalised by
+ * `normaliseUnitName`.
+ */
+export const UnitName = Validity.extend({
+  id: Slug,
+  name: z.string(),
+  registrationNumber: z.string().optional(),
+});
+export type UnitName = z.infer<typeof UnitName>;
+
+/** A natural person. The email address alone identifies them at sign-in. */
+export const Person = z.object({
+  id: Slug,
+  name: NonEmptyString,
+  email: z.email(),
+  /** Shown only to those who may remind this person. Empty once it has been removed. */
+  phone: z.string().max(30).optional(),
+  formerly: FormerFacts.optional(),
+});
+export type Person = z.infer<typeof Person>;
+
+export const RoleName = z.enum([
+  "officer",
+  "reviewer",
+  "cluster-voter",
+  "desk",
+  "council-member",
+  "council-chair",
+  "chairman",
+  "administrator",
+]);
+export type RoleName = z.infer<typeof RoleName>;
+
+/** A role at an organisation. Work is assigned to the seat and passes to its next holder. */
+export const Seat = z.object({ role: RoleName, organisationId: Slug });
+export type Seat = z.infer<typeof Seat>;
+
+/** The capacity in which the holder of the chairman's seat signs. See `signingCapacities`. */
+export const SigningCapacitySchema = z.custom<SigningCapacity>(
+  (value) => typeof value === "string" && Object.hasOwn(signingCapacities, value),
+);
+
+/**
+ * The assignment of a person to a seat for a period. `signsAs` is set for a person who signs in the
+ * chairman's place.
+ */
+export const PersonRole = Validity.extend({
+  role: RoleName,
+  organisationId: Slug,
+  personId: Slug,
+  signsAs: SigningCapacitySchema.optional(),
+  /** The people who appointed this person, if that was done in the application. */
+  givenBy: z.array(Slug).optional(),
+  /** The person holds the seat only for another holder's absence. */
+  isStandIn: z.literal(true).optional(),
+});
+export type PersonRole = z.infer<typeof PersonRole>;
+
+/** The provincial alliances that compete and vote together in one year. */
+export const Cluster = z.object({
+  id: Slug,
+  name: NonEmptyString,
+  year: z.int().min(2000).max(2100),
+  members: z.array(Slug).min(1),
+  /** Members that a merger replaced by their successors. Their awards still count here. */
+  mergedMembers: z.array(Slug).optional(),
+  leader: Slug,
+  deputy: Slug.optional(),
+  formerly: FormerFacts.optional(),
+});
+export type Cluster = z.infer<typeof Cluster>;
+
+/** An emulation campaign. Nominations under an expired one are rejected. */
+export const Campaign = Validity.extend({ id: Slug, name: NonEmptyString });
+export type Campaign = z.infer<typeof Campaign>;
+
+export const SeasonKind = z.enum(["annual", "thematic", "ad-hoc"]);
+export type SeasonKind = z.infer<typeof SeasonKind>;
+
+/** One round of nominations with its opening and closing dates, both inclusive. */
+export const Season = z.object({
+  id: Slug,
+  name: NonEmptyString,
+  kind: SeasonKind,
+  year: z.int().min(2000).max(2100),
+  campaignId: Slug,
+  opens: LocalDate,
+  closes: LocalDate,
+  awards: z.array(z.string()).min(1),
+  /**
+   * Titles that a cooperative's own director grants, but for which this season also accepts its
+   * nominations. If absent, there are none.
+   */
+  openToCooperatives: z.array(z.string()).optional(),
+  /** The quota of emulation flags per cluster. */
+  flagsPerCluster: PositiveInt.default(3),
+  /**
+   * The working days for which nominees are published before the council votes. If absent, they are
+   * not published.
+   */
+  daysPublished: z.int().min(1).max(30).optional(),
+  /**
+   * Whether flags and titles need the year's signed pledge; they do if this is absent. Article 7 of
+   * the 2022 Law no longer lists registration as a ground.
+   */
+  requiresPledge: z.boolean().optional(),
+});
+export type Season = z.infer<typeof Season>;
+
+/** An award already granted, recorded under the nominee's name at the time. */
+export const PastAward = z.object({
+  organisationId: Slug,
+  award: z.string(),
+  nominee: NonEmptyString,
+  /** See `Nominee.namesake`. */
+  namesake: NonEmptyString.optional(),
+  year: z.int(),
+  citation: z.string().optional(),
+  /** The nominee's name as a later decision corrected it. */
+  correctedTo: z.string().optional(),
+  /** The citation of the decision that revoked the award. A revoked award no longer counts. */
+  revokedBy: z.string().optional(),
+  /** Written by a decision issued in this system, so data files cannot change it. */
+  decidedHere: z.boolean().optional(),
+  /** Set if it is a confirmed `EarlierAward`: it counts for eligibility, and is never public. */
+  entry: z.object({ id: Id, nomineeKind: z.enum(["collective", "individual"]) }).optional(),
+});
+export type PastAward = z.infer<typeof PastAward>;

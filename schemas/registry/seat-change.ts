@@ -1,0 +1,126 @@
+import * as z from "zod";
+import { Actor } from "../nominations/event.ts";
+import {
+  Digest,
+  Id,
+  Instant,
+  LocalDate,
+  Slug,
+  NonNegativeInt,
+  PositiveInt,
+  NonEmptyString,
+} from "../primitives.ts";
+import { Organisation, Seat, SigningCapacitySchema } from "./registry.ts";
+import { VoteRegulation } from "../votes/vote-regulation.ts";
+
+/**
+ * A proposed change to a deciding seat, a merger or a vote regulation. It takes effect only when a
+ * second person approves it.
+ */
+export const SeatProposal = z.object({
+  id: Id,
+  seat: Seat,
+  /** The outgoing holder. Absent if a holder is being added. */
+  from: Slug.optional(),
+  /** The incoming holder, who may not be in the registry yet. */
+  to: z.object({ personId: Slug, name: NonEmptyString, email: z.email() }),
+  signsAs: SigningCapacitySchema.optional(),
+  /** Instead of a handover: removes all passkeys of a holder who has lost them. */
+  removes: z.literal("passkeys").optional(),
+  /** Instead of a handover: corrects the holder's name and email from these values to `to`. */
+  corrects: z.object({ name: z.string(), email: z.email() }).optional(),
+  /** The added holder only stands in, for these dates. */
+  standsIn: z.object({ from: LocalDate, until: LocalDate }).optional(),
+  /** The holder leaves the seat after this date, without a successor. */
+  ends: LocalDate.optional(),
+  /** Instead of a handover: merges the alliances named in `before` into `heir`. */
+  merges: z
+    .object({
+      heir: Organisation,
+      before: z.array(z.string()),
+      /** Reverses a merger that was already approved. */
+      undone: z.literal(true).optional(),
+    })
+    .optional(),
+  /** Instead of a handover: a regulation that changes the vote rules. */
+  regulates: VoteRegulation.optional(),
+  reason: NonEmptyString,
+  by: z.object({ personId: Slug, name: z.string(), email: z.email() }),
+  at: Instant,
+  expires: Instant,
+  answer: z
+    .object({
+      given: z.enum(["agreed", "refused"]),
+      by: z.object({ personId: Slug, name: z.string() }),
+      at: Instant,
+    })
+    .optional(),
+  version: NonNegativeInt,
+});
+export type SeatProposal = z.infer<typeof SeatProposal>;
+
+/**
+ * The kinds of event in the log of seats, organisations and seasons. `begun` (the log's start) and
+ * `loaded` (a registry file) record the holders of all deciding seats.
+ */
+const SeatEventKind = z.enum([
+  "begun",
+  "loaded",
+  "proposed",
+  "refused",
+  "passed",
+  "passkeys-removed",
+  /** A person left a role without a successor. */
+  "ended",
+  /** A person was appointed to a role without replacing anyone. */
+  "appointed",
+  "added",
+  "corrected",
+  /** A spreadsheet import of cooperatives was committed. */
+  "listed",
+  /** Alliances merge on a given date. */
+  "merged",
+  /** A merger was reversed before its date. */
+  "unmerged",
+  /** A vote regulation was entered or withdrawn. */
+  "regulated",
+  "withdrawn",
+  /** A row of the legal register was saved or removed. */
+  "law-changed",
+  /** The steps of an earlier award that was entered with its scan. */
+  "award-entered",
+  "award-confirmed",
+  "award-refused",
+  "award-withdrawn",
+]);
+type SeatEventKind = z.infer<typeof SeatEventKind>;
+
+/**
+ * One entry in the hash-chained log of seat and registry changes. `hash` covers the previous hash
+ * and all other fields.
+ */
+export const SeatEvent = z.object({
+  number: PositiveInt,
+  kind: SeatEventKind,
+  at: Instant,
+  actor: Actor,
+  facts: z.record(z.string(), z.string()),
+  previous: Digest,
+  hash: Digest,
+});
+export type SeatEvent = z.infer<typeof SeatEvent>;
+
+/** A seat event before it is numbered and hashed into the log. */
+export type NewSeatEvent = Pick<SeatEvent, "kind" | "at" | "actor" | "facts">;
+
+/** The head of the seat log: its number of events (`version`) and the hash of the last one. */
+export const SeatLogHead = z.object({
+  version: NonNegativeInt,
+  chainHead: Digest,
+  /**
+   * The spreadsheet import of the last event. It must be fully written before anything else is
+   * logged.
+   */
+  sheet: Id.optional(),
+});
+export type SeatLogHead = z.infer<typeof SeatLogHead>;

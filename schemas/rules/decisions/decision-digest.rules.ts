@@ -1,0 +1,27 @@
+import { Decision } from "../../decision.ts";
+import { digestWithout } from "../../values/audit-chain.ts";
+
+/**
+ * Excluded from the digest: later amendments, which their own digests cover, and workflow
+ * bookkeeping.
+ */
+const fieldsExcludedFromDigest = [
+  "amendedBy",
+  "pending",
+  "version",
+  "taskToken",
+  "resumed",
+  "runs",
+] as const;
+
+/**
+ * Returns a digest of the content of a published or cancelled decision; undefined in any other
+ * state.
+ */
+export const endedDecisionDigest = (
+  decision: Decision,
+  sha256: (text: string) => string,
+): string | undefined =>
+  decision.state === "published" || decision.state === "cancelled"
+    ? digestWithout(Decision.parse(decision), fieldsExcludedFromDigest, sha256)
+    : undefined;

@@ -1,0 +1,38 @@
+import type { Awardee, Decision } from "../../decision.ts";
+import type { PastAward } from "../../registry/registry.ts";
+import { formatDecisionNumber } from "./decision-number.rules.ts";
+import { formatShortCitation } from "./decision-citation.rules.ts";
+
+/** A decision that has been assigned its number and date. */
+export type NumberedDecision = Decision & { readonly number: number; readonly date: string };
+
+/**
+ * Builds the registry's record of an award: the name at the time of the award, plus any later
+ * correction or revocation.
+ */
+export const buildPastAward = (
+  {
+    number,
+    date,
+    award,
+    year,
+    amendedBy = [],
+  }: Pick<NumberedDecision, "number" | "date" | "award" | "year" | "amendedBy">,
+  { nominationId, nominee }: Pick<Awardee, "nominationId" | "nominee">,
+): PastAward => {
+  const amendments = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
+  const revoked = amendments.find(({ act }) => act === "revoke");
+  const renamed = amendments
+    .flatMap(({ changes }) => changes)
+    .findLast((change) => change.nominationId === nominationId && change.part === "name");
+  return {
+    organisationId: nominee.organisationId,
+    award,
+    nominee: nominee.name,
+    ...(nominee.namesake !== undefined && { namesake: nominee.namesake }),
+    year,
+    citation: `${formatDecisionNumber(number)}, ${date}`,
+    ...(renamed && { correctedTo: renamed.to }),
+    ...(revoked && { revokedBy: formatShortCitation(revoked) }),
+  };
+};

@@ -1,0 +1,39 @@
+import * as z from "zod";
+import { ProducedDocument } from "../../documents/produced-document.ts";
+
+/** The fields that tell the data of the system's PDFs apart, in every release. */
+const DocumentData = z.object({
+  issuer: z.array(z.string()),
+  number: z.unknown().optional(),
+  date: z.string().nullish(),
+  kind: z.string().optional(),
+  award: z.unknown().optional(),
+  articles: z.array(z.unknown()).optional(),
+  holders: z.array(z.unknown()).optional(),
+  paragraphs: z.array(z.unknown()).optional(),
+  rounds: z.array(z.unknown()).optional(),
+});
+
+const letterKinds = [
+  ["BÁO CÁO", "report"],
+  ["TỜ TRÌNH", "submission"],
+  ["THÔNG BÁO", "notice"],
+] as const;
+
+/**
+ * Describes a PDF from the data that it is rendered from, which it also embeds. Returns undefined
+ * for data of another origin.
+ */
+export const describeDocumentData = (content: unknown): ProducedDocument | undefined => {
+  const { data } = DocumentData.safeParse(content);
+  if (!data) return undefined;
+  const { number, date, kind, award, articles, holders, rounds } = data;
+  if (rounds) return { kind: "minutes" };
+  if (data.paragraphs) return { kind: "submission" };
+  if (!articles && !holders)
+    return { kind: letterKinds.find(([title]) => kind?.startsWith(title))?.[1] ?? "letter" };
+  if (articles && number === null) return { kind: "draft" };
+  const numbered = { number, year: Number(date?.slice(0, 4)), award, holders };
+  return ProducedDocument.safeParse({ ...numbered, kind: holders ? "certificates" : "decision" })
+    .data;
+};

@@ -1,0 +1,62 @@
+import type { Nominee } from "../../nominations/nomination.ts";
+import type { Candidate } from "../../votes/session.ts";
+import {
+  isSameName,
+  normalisePersonName,
+  normaliseUnitForMatch,
+} from "../../values/normalise-text.ts";
+
+type Identity = Pick<Nominee, "name" | "namesake">;
+type Positioned = Identity & Pick<Nominee, "position">;
+
+/** Whether two nominees of one unit are one: they have the same name and no mark tells them apart. */
+export function isSameNominee(nominee: Identity, other: Identity): boolean {
+  return isSamePosition(nominee.namesake, other.namesake) && isSameName(nominee.name, other.name);
+}
+
+export function isSamePosition(position = "", other = ""): boolean {
+  return position === other || normaliseUnitForMatch(position) === normaliseUnitForMatch(other);
+}
+
+/**
+ * Infers a person's `namesake` mark from the unit's known people. The same name and position is the
+ * same person. Nobody is nominated twice for one award in a season, so a name that is already among
+ * `rivals`, with another position, is another person's.
+ */
+export function inferNamesake(
+  { name, position }: Positioned,
+  known: readonly Positioned[],
+  rivals: readonly Positioned[],
+): { readonly namesake: string | undefined; readonly isCertain: boolean } {
+  const same = [...rivals, ...known].find(
+    (other) =>
+      isSamePosition(other.position ?? other.namesake, position) && isSameName(other.name, name),
+  );
+  if (same) return { namesake: same.namesake, isCertain: true };
+  const isTaken = rivals.some((other) => isSameNominee(other, { name }));
+  return { namesake: isTaken ? position : undefined, isCertain: isTaken };
+}
+
+/** Names a nominee in a list. A person has their position too, since names repeat. */
+export function labelNominee({ name, position }: Pick<Nominee, "name" | "position">): string {
+  return position === undefined || position === "" ? name : `${name} (${position})`;
+}
+
+type Listed = Pick<Candidate, "name" | "organisationName" | "position" | "province">;
+
+/** Adds to each name that repeats in a list the fewest facts that tell its bearers apart. */
+export function distinguishNamesakes<Item extends Listed>(items: readonly Item[]): Item[] {
+  const labels = new Map<Item, string>();
+  for (const group of Map.groupBy(items, ({ name }) => normalisePersonName(name)).values()) {
+    const facts: (keyof Listed)[] = [];
+    const describe = (item: Item, keys: readonly (keyof Listed)[]): string =>
+      keys.flatMap((key) => item[key] ?? []).join(", ");
+    const countDistinct = (keys: readonly (keyof Listed)[]): number =>
+      new Set(group.map((item) => describe(item, keys))).size;
+    for (const fact of ["position", "province", "organisationName"] as const)
+      if (countDistinct([...facts, fact]) > countDistinct(facts)) facts.push(fact);
+    for (const item of group)
+      labels.set(item, labelNominee({ name: item.name, position: describe(item, facts) }));
+  }
+  return items.map((item) => ({ ...item, name: labels.get(item) ?? item.name }));
+}

@@ -1,0 +1,31 @@
+import type { LocalDate } from "../../primitives.ts";
+import type { Organisation } from "../../registry/registry.ts";
+import { isInForce } from "../../values/dates.ts";
+
+/**
+ * Maps the id of each alliance that was merged away by `day` to its successor in force on that day,
+ * following chains of mergers.
+ */
+export const successorsOn = (
+  alliances: readonly Organisation[],
+  day: LocalDate,
+): ReadonlyMap<string, Organisation> => {
+  const directSuccessors = new Map(
+    alliances.flatMap((successor) =>
+      successor.predecessors.map((predecessor) => [predecessor, successor] as const),
+    ),
+  );
+  return new Map(
+    alliances.flatMap((predecessor) => {
+      const seen = new Set<string>();
+      let current: Organisation | undefined = predecessor;
+      while (current && !isInForce(current, day) && !seen.has(current.id)) {
+        seen.add(current.id);
+        current = directSuccessors.get(current.id);
+      }
+      return current && current !== predecessor && isInForce(current, day)
+        ? [[predecessor.id, current]]
+        : [];
+    }),
+  );
+};

@@ -1,0 +1,65 @@
+import { Session } from "../../votes/session.ts";
+import { canonicalJson, digestWithout } from "../../values/audit-chain.ts";
+
+/**
+ * Hashes the settings that a session was opened with. Checkpointed immediately, so that changes
+ * before the count are detectable.
+ */
+export const sessionOpeningDigest = (
+  session: Session,
+  sha256: (text: string) => string,
+): string => {
+  const {
+    electorate,
+    candidates,
+    opensAt,
+    flagPlaces,
+    seasonId,
+    body,
+    clusterId,
+    bodyName,
+    title,
+    note,
+    agenda,
+    openedBy,
+    secondsToAnswer,
+    keptBack,
+    cancelledBefore,
+    regulations,
+  } = session;
+  return sha256(
+    canonicalJson({
+      electorate,
+      candidates,
+      opensAt,
+      flagPlaces,
+      seasonId,
+      body,
+      clusterId,
+      bodyName,
+      title,
+      note,
+      agenda,
+      openedBy,
+      secondsToAnswer,
+      keptBack,
+      cancelledBefore,
+      regulations,
+      rules: session.rules,
+      placesByKind: session.placesByKind,
+      meeting: session.meeting,
+    }),
+  );
+};
+
+/**
+ * Hashes the whole record of an announced or cancelled session, except its workflow bookkeeping.
+ * Returns undefined in any other state.
+ */
+export const endedSessionDigest = (
+  session: Session,
+  sha256: (text: string) => string,
+): string | undefined =>
+  session.state === "announced" || session.state === "cancelled"
+    ? digestWithout(Session.parse(session), ["version", "taskToken", "runs", "done"], sha256)
+    : undefined;

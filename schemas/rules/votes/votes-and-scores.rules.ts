@@ -1,0 +1,113 @@
+import { sessionRules } from "../../catalogue/votes/session-rules.ts";
+import type { Id } from "../../primitives.ts";
+import type { RankComparison, RankedNominee } from "../../report-sums.ts";
+import type { Candidate, CandidateResult, Session } from "../../votes/session.ts";
+
+type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> & {
+  readonly agree: number;
+  readonly basis: number;
+};
+
+/**
+ * Compares an announced session's ranking by votes with its ranking by appraised score, once for
+ * each award with at least two scored nominees. It uses the first round, which included every
+ * candidate. To keep ballots secret, it reports ranks rather than vote counts and omits nominees
+ * with too few votes.
+ */
+export const compareVotesWithScores = (session: Session): RankComparison[] => {
+  if (session.state !== "announced") return [];
+  const firstRound = session.results.find(({ round }) => round === 1);
+  if (firstRound?.quorate !== true) return [];
+  const finalOutcomes = new Map(
+    session.results.flatMap(({ candidates }) =>
+      candidates.map((result) => [result.nominationId, result.outcome] as const),
+    ),
+  );
+  const { heldBack: held } = session;
+  const awards = [...new Set(session.candidates.map(({ award }) => award))];
+  return awards.flatMap((award) => {
+    const entries = session.candidates.flatMap((candidate) => {
+      const result = firstRound.candidates.find(
+        (entryResult) => entryResult.nominationId === candidate.nominationId,
+      );
+      const entry = candidate.award === award && result && toEntry(candidate, result);
+      const { nominationId: id } = candidate;
+      const chosen =
+        finalOutcomes.get(id) === "chosen" && held?.nominationIds.includes(id) !== true;
+      return entry ? [{ ...entry, chosen }] : [];
+    });
+    if (entries.length < 2) return [];
+    const { id, title, bodyName, closesAt } = session;
+    const nominees = rankEntries(entries);
+    return [
+      {
+        sessionId: id,
+        title,
+        bodyName,
+        closedAt: closesAt,
+        award,
+        nominees,
+        pairs: countPairs(entries),
+      },
+    ];
+  });
+};
+
+/**
+ * Sorts comparisons by their share of pairs that votes and scores rank in opposite order, highest
+ * first; ties go to the later session.
+ */
+export const sortByDisagreement = (comparisons: readonly RankComparison[]): RankComparison[] =>
+  comparisons.toSorted(
+    (a, b) =>
+      b.pairs.opposite * Math.max(1, a.pairs.all) - a.pairs.opposite * Math.max(1, b.pairs.all) ||
+      (a.closedAt < b.closedAt ? 1 : a.closedAt > b.closedAt ? -1 : 0),
+  );
+
+const toEntry = (
+  { nominationId, name, appraisedScore }: Candidate,
+  { agree, disagree, returned, abstain, basis, why }: CandidateResult,
+): Omit<Entry, "chosen"> | undefined => {
+  const answered = agree + disagree + returned + abstain;
+  if (appraisedScore === undefined || basis === 0) return undefined;
+  if (why === "withdrawn" || why === "frozen") return undefined;
+  if (answered < sessionRules.minVotersForSecrecy) return undefined;
+  return { nominationId, name, score: appraisedScore, agree, basis };
+};
+
+/**
+ * Compares shares of votes in favour by cross-multiplying. The bases differ, because recused
+ * members do not count for a nominee.
+ */
+const compareVoteShares = (a: Entry, b: Entry): number => a.agree * b.basis - b.agree * a.basis;
+
+const rankEntries = (entries: readonly Entry[]): RankedNominee[] =>
+  entries
+    .map(({ agree, basis, ...entry }) => ({
+      ...entry,
+      byScore: 1 + entries.filter((other) => other.score > entry.score).length,
+      byVotes:
+        1 +
+        entries.filter((other) => compareVoteShares(other, { ...entry, agree, basis }) > 0).length,
+    }))
+    .toSorted((a, b) => rankGap(b) - rankGap(a) || a.byScore - b.byScore || compareIds(a, b));
+
+const rankGap = ({ byScore, byVotes }: Pick<RankedNominee, "byScore" | "byVotes">) =>
+  Math.abs(byScore - byVotes);
+
+const compareIds = (a: { readonly nominationId: Id }, b: { readonly nominationId: Id }) =>
+  a.nominationId < b.nominationId ? -1 : 1;
+
+const countPairs = (entries: readonly Entry[]): RankComparison["pairs"] => {
+  const pairs = entries.flatMap((a, index) =>
+    entries.slice(index + 1).flatMap((b) => {
+      const scoreDifference = a.score - b.score;
+      return scoreDifference === 0 ? [] : [scoreDifference * compareVoteShares(a, b)];
+    }),
+  );
+  return {
+    all: pairs.length,
+    opposite: pairs.filter((sign) => sign < 0).length,
+    level: pairs.filter((sign) => sign === 0).length,
+  };
+};

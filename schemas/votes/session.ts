@@ -1,0 +1,256 @@
+import * as z from "zod";
+import { Mandate, WrittenOpinionOutcome, Succession, VoterMarker } from "../ballots/ballot-box.ts";
+import { sessionRules } from "../catalogue/votes/session-rules.ts";
+import { Meeting, MeetingCorrection } from "./meeting.ts";
+import { Merit } from "../nominations/merit.ts";
+import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
+import {
+  Digest,
+  Id,
+  Instant,
+  StoredProse,
+  Slug,
+  NonNegativeInt,
+  PositiveInt,
+  NonEmptyString,
+} from "../primitives.ts";
+import { PastAward, RoleName } from "../registry/registry.ts";
+import { VoteRegulation } from "./vote-regulation.ts";
+import { PlacesByKind, VoteRule } from "./vote-rule.ts";
+import {
+  SessionCancellation,
+  ChairDecision,
+  ChairWait,
+  EarlierCancellation,
+  EarlyClosing,
+  RoundExtension,
+  WithdrawnNominee,
+  WithheldNominees,
+  DeferredNominees,
+  RoundReminder,
+  SeatHandover,
+} from "./session-actions.ts";
+import { RoundKey } from "../ballots/round-key.ts";
+import { ClusterVotes } from "../nominations/nomination.ts";
+
+/**
+ * One member of a session's electorate. `findRecusals` lists the nominations from their own
+ * organisation or province.
+ */
+export const Voter = z.object({
+  personId: Slug,
+  name: z.string(),
+  email: z.email(),
+  role: RoleName,
+  organisationId: Slug,
+  recusedFrom: z.array(Id),
+});
+export type Voter = z.infer<typeof Voter>;
+
+/** A collective's number of workers, and how many of them are women. */
+export const WorkerCounts = z.object({ all: PositiveInt, women: NonNegativeInt });
+export type WorkerCounts = z.infer<typeof WorkerCounts>;
+
+/** A snapshot of a nominee, taken when the session's list was fixed. */
+export const Candidate = z.object({
+  nominationId: Id,
+  kind: NomineeKindSchema,
+  /** With a position, unit or province in brackets if another candidate has the same name. */
+  name: z.string(),
+  position: z.string().optional(),
+  /** See `Nominee.namesake`. */
+  namesake: z.string().optional(),
+  award: AwardCodeSchema,
+  organisationId: Slug,
+  organisationName: z.string(),
+  province: z.string(),
+  visit: PositiveInt,
+  dossierVersion: PositiveInt,
+  dossierHash: Digest,
+  merit: Merit.optional(),
+  appraisedScore: z.int().optional(),
+  /** The unit's self-assessed score and the checking alliance's score, on the cluster's scale. */
+  ownScore: z.int().optional(),
+  checkedScore: z.int().optional(),
+  clusterVotes: ClusterVotes.optional(),
+  /** The quota that it competes for, if the session splits the quota by kind. */
+  placeKind: PlacesByKind.keyof().optional(),
+  /** The number of consulted offices that raised a concern. */
+  against: PositiveInt.optional(),
+  /** From its achievement report, if stated there. */
+  workers: WorkerCounts.optional(),
+  /** Its past awards, newest first. Older sessions lack this. */
+  awards: z.array(PastAward.pick({ award: true, year: true, revokedBy: true })).optional(),
+  /** A summary of the awards that it has declared and nobody has confirmed. */
+  declaredAwards: z.string().optional(),
+});
+export type Candidate = z.infer<typeof Candidate>;
+/** A candidate's past awards, as stored on a session's list. */
+export type EarlierAwards = NonNullable<Candidate["awards"]>;
+
+/** A voter's options for one nominee. */
+export const VoteChoice = z.enum(["agree", "disagree", "return", "abstain"]);
+export type VoteChoice = z.infer<typeof VoteChoice>;
+
+/** A voter's choice for one nominee. A return needs a reason. */
+export const BallotAnswer = z.discriminatedUnion("choice", [
+  z.object({ nominationId: Id, choice: z.literal("agree") }),
+  z.object({ nominationId: Id, choice: z.literal("disagree") }),
+  z.object({ nominationId: Id, choice: z.literal("abstain") }),
+  z.object({
+    nominationId: Id,
+    choice: z.literal("return"),
+    reason: StoredProse.pipe(z.string().min(1).max(sessionRules.maxReasonLength)),
+  }),
+]);
+export type BallotAnswer = z.infer<typeof BallotAnswer>;
+
+/**
+ * The tally for one nominee. `entries` has one shuffled item per ballot, with a code derived from
+ * its receipt.
+ */
+export const CandidateResult = z.object({
+  nominationId: Id,
+  name: z.string(),
+  award: AwardCodeSchema,
+  agree: NonNegativeInt,
+  disagree: NonNegativeInt,
+  returned: NonNegativeInt,
+  abstain: NonNegativeInt,
+  recused: NonNegativeInt,
+  absent: NonNegativeInt,
+  members: NonNegativeInt,
+  basis: NonNegativeInt,
+  needed: NonNegativeInt,
+  unanimous: z.boolean(),
+  rank: PositiveInt.optional(),
+  /** Set only if the share of women broke a tie and the report states it. */
+  workers: WorkerCounts.optional(),
+  /** `waiting`: nothing was decided, and the nomination waits for a later session. */
+  outcome: z.enum(["chosen", "not-chosen", "returned", "second-round", "waiting"]),
+  why: z.enum([
+    "passed",
+    "below-threshold",
+    "beyond-quota",
+    "asked-to-supplement",
+    "tie-at-last-place",
+    "women-first",
+    "no-quorum",
+    "ballots-damaged",
+    "nobody-may-vote",
+    "withdrawn",
+    "frozen",
+    "chair-decided",
+    "chair-silent",
+  ]),
+  /** The reasons for a return, anonymous and shuffled. */
+  reasons: z.array(z.string()),
+  entries: z.array(z.object({ code: z.string(), choice: VoteChoice })),
+});
+export type CandidateResult = z.infer<typeof CandidateResult>;
+
+/** The tally of one round. Members recused from every nominee neither may nor need to vote. */
+export const SessionResult = z.object({
+  round: PositiveInt,
+  members: NonNegativeInt,
+  mayVote: NonNegativeInt,
+  present: NonNegativeInt,
+  quorum: NonNegativeInt,
+  quorate: z.boolean(),
+  candidates: z.array(CandidateResult),
+  /** Who voted and how the ballot was cast. Absent in data format 1. */
+  tookPart: z.array(VoterMarker.omit({ sessionId: true, round: true })).optional(),
+  /** The deputies in place when the round closed, whether or not they voted. */
+  mandates: z.array(Mandate.omit({ sessionId: true, round: true })).optional(),
+  /** The seats whose voter at closing differed from the electorate list. */
+  successions: z.array(Succession.omit({ sessionId: true, round: true })).optional(),
+  /**
+   * Integrity failures that voided the round. `refused` ballots had no valid signature and were not
+   * counted; `unmatched` is the difference between voters and valid ballots.
+   */
+  damage: z.object({ refused: NonNegativeInt, unmatched: NonNegativeInt }).optional(),
+  /** The outcome of every written opinion. Absent in data format 1. */
+  opinions: z.array(WrittenOpinionOutcome).optional(),
+  /** The nominees that were taken off the ballot, so that only earlier ballots answer on them. */
+  withdrawn: z.array(Id).optional(),
+  /** SHA-256 over the set of members who voted. Absent in data format 1. */
+  voters: Digest.optional(),
+  /** SHA-256 over the members and nominees that were counted. Absent in data format 1. */
+  list: Digest.optional(),
+  /** SHA-256 over the canonical result. Printed on the decision. */
+  digest: Digest,
+  countedAt: Instant,
+});
+export type SessionResult = z.infer<typeof SessionResult>;
+
+/** The fields of a ballot session that lists show. */
+export const SessionSummary = z.object({
+  id: Id,
+  body: z.enum(["cluster", "council"]),
+  clusterId: Slug.optional(),
+  /** The voting body's name in documents and timelines. */
+  bodyName: NonEmptyString,
+  seasonId: Slug,
+  title: NonEmptyString,
+  note: z.string(),
+  /** When voting starts. Its date determines which rules apply. */
+  opensAt: Instant,
+  /** When the list was fixed and the invitations sent, if that was before the opening. */
+  calledAt: Instant.optional(),
+  /** When the current round closes. A second round lasts at least as long as the first. */
+  closesAt: Instant,
+  secondsToAnswer: PositiveInt,
+  round: PositiveInt,
+  /** `tied`: counted, and the chair was asked to break a tie for the last place. */
+  state: z.enum(["open", "tied", "counted", "announced", "cancelled"]),
+  /** The flag quota. Absent if no award on the list has a quota. */
+  flagPlaces: PositiveInt.optional(),
+  openedBy: Slug,
+  /** How many times its workflow was started. Set if an execution failed. */
+  runs: PositiveInt.optional(),
+  /** Seats handed over since the list was fixed, oldest first. */
+  passed: z.array(SeatHandover).optional(),
+  /** The result is announced and its decisions are drafted. */
+  done: z.boolean().optional(),
+  version: NonNegativeInt,
+});
+export type SessionSummary = z.infer<typeof SessionSummary>;
+
+/** A ballot session, in which a cluster or the council votes on a list of nominations. */
+export const Session = SessionSummary.extend({
+  electorate: z.array(Voter).min(1),
+  candidates: z.array(Candidate).min(1),
+  /** The alliance that led the cluster when the list was fixed. Older sessions lack this. */
+  leader: z.object({ organisationId: Slug, province: z.string() }).optional(),
+  /** One key per opened round. Only the tally may decrypt with them. */
+  keys: z.array(RoundKey),
+  /** One result per counted round. */
+  results: z.array(SessionResult),
+  /** The task token of the workflow that waits for the open round. Never sent to clients. */
+  taskToken: z.string().optional(),
+  /** The agenda, one item per line. */
+  agenda: z.array(NonEmptyString).optional(),
+  /** Absent if nothing was entered about the meeting. */
+  meeting: Meeting.optional(),
+  meetingCorrections: z.array(MeetingCorrection).optional(),
+  /** The manually entered regulations that affect the count, as of when the list was fixed. */
+  regulations: z.array(VoteRegulation).optional(),
+  /** The rule of each award on the list, fixed at the opening. Absent in data formats 1 and 2. */
+  rules: z.partialRecord(AwardCodeSchema, VoteRule).optional(),
+  /** How `flagPlaces` is split, if the cluster's rule splits it. */
+  placesByKind: PlacesByKind.optional(),
+  keptBack: DeferredNominees.optional(),
+  /** If set, this session cannot also be cancelled after ballots are cast. */
+  cancelledBefore: z.array(EarlierCancellation).optional(),
+  extensions: z.array(RoundExtension).optional(),
+  reminders: z.array(RoundReminder).optional(),
+  closedEarly: EarlyClosing.optional(),
+  cancelled: SessionCancellation.optional(),
+  chairWait: ChairWait.optional(),
+  chairDecision: ChairDecision.optional(),
+  /** Oldest first. Older sessions lack this, and noticed a withdrawal only at the count. */
+  withdrawn: z.array(WithdrawnNominee).optional(),
+  /** Nominees who were frozen at the announcement. They keep waiting, whatever their count. */
+  heldBack: WithheldNominees.optional(),
+});
+export type Session = z.infer<typeof Session>;

@@ -1,0 +1,55 @@
+import * as z from "zod";
+import { LocalDate, NonNegativeInt, PositiveInt } from "../primitives.ts";
+
+/** A fraction as two integers, to avoid rounding. */
+export const Share = z.object({
+  parts: PositiveInt,
+  of: PositiveInt,
+});
+export type Share = z.infer<typeof Share>;
+
+/** The split of a cluster's quota between provincial alliances and all other collectives. */
+export const PlacesByKind = z.object({
+  alliance: NonNegativeInt,
+  cooperative: NonNegativeInt,
+});
+export type PlacesByKind = z.infer<typeof PlacesByKind>;
+
+/**
+ * How a vote on one award is counted, with its legal source. A session stores the rules in force
+ * when it opens.
+ */
+export const VoteRule = z.object({
+  /**
+   * The votes in favour needed: at least a percentage or a share of the basis, or strictly more
+   * than half.
+   */
+  passing: z.union([z.literal("majority"), z.object({ percent: PositiveInt }), Share]),
+  /** The required turnout: `present * of >= members * parts`. */
+  quorum: Share,
+  /** The return votes that send a nominee back: `returns * of >= basis * parts`. */
+  returning: Share,
+  /** Whether recused members are excluded from the basis for that nominee. */
+  basis: z.enum(["without-recused", "all-members"]),
+  /** Whether a member who casts no ballot stays in the basis, and so counts against the nominee. */
+  absent: z.enum(["counted", "left-out"]),
+  /** With fewer ballots on a nominee nothing is decided, because the outcome would reveal them. */
+  minBallots: NonNegativeInt,
+  /** The number of rounds held before the chair breaks a tie for the last place. */
+  rounds: PositiveInt,
+  /** Whether the appraised score separates nominees with equal votes. */
+  ties: z.enum(["by-score", "votes-only"]),
+  placesByKind: PlacesByKind.optional(),
+  /** In a tie for the last place, collectives with at least this percentage of women go first. */
+  womenFirst: z.object({ percent: PositiveInt, citation: z.string() }).optional(),
+  from: LocalDate,
+  until: LocalDate.optional(),
+  source: z.string(),
+  /** The decree in force, also where the rule itself is a default. */
+  decree: z.string(),
+  /** The source of the share as a document cites it; absent where the share is a default. */
+  citation: z.string().optional(),
+  /** Why the share is not confirmed. Documents never print an unconfirmed rule. */
+  unconfirmed: z.string().optional(),
+});
+export type VoteRule = z.infer<typeof VoteRule>;
