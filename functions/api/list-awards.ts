@@ -1,7 +1,7 @@
 import * as z from "zod";
-import { awardCodes, getAward } from "../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes, getAward } from "../../schemas/catalogue/awards.ts";
 import { slotNames, slots } from "../../schemas/catalogue/documents/slots.ts";
-import { isStage, getStageRule, stages } from "../../schemas/catalogue/stages.ts";
+import { getStageRule, nationalStageNames } from "../../schemas/catalogue/stages.ts";
 import {
   AwardCodeSchema,
   NomineeKindSchema,
@@ -35,7 +35,7 @@ export const listAwards = ({ clock, registry }: Pick<Deps, "clock" | "registry">
     act: async ({ day = toLocalDate(clock.now()) }) => ({
       day,
       regulations: (await registry.listRegulations()).filter(({ from }) => from <= day),
-      awards: awardCodes.map((code) => {
+      awards: nationalAwardCodes.map((code) => {
         const { required, optional, ...award } = getAward(code);
         return {
           code,
@@ -55,12 +55,10 @@ export const listAwards = ({ clock, registry }: Pick<Deps, "clock" | "registry">
         };
       }),
       papers: slotNames.map((code) => ({ code, name: slots[code] })),
-      stages: Object.keys(stages)
-        .filter(isStage)
-        .map((code) => {
-          const { title, kind, workingDays } = getStageRule(code);
-          return { code, name: title, kind, workingDays };
-        }),
+      stages: nationalStageNames.map((code) => {
+        const { title, kind, workingDays } = getStageRule(code);
+        return { code, name: title, kind, workingDays };
+      }),
     }),
   });
 

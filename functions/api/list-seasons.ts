@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { isAwardCode } from "../../schemas/catalogue/awards.ts";
+import { isAwardCode, isNationalAward } from "../../schemas/catalogue/awards.ts";
 import { AwardCodeSchema } from "../../schemas/catalogue-codes.ts";
 import { Season } from "../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
@@ -25,7 +25,7 @@ export const listSeasons = ({ registry, clock }: Pick<Deps, "clock" | "registry"
           ...season,
           opens,
           closes,
-          awards: awards.filter(isAwardCode),
+          awards: awards.filter(isAwardCode).filter(isNationalAward),
           open: isInForce({ from: opens, until: closes }, day),
         })),
       };
@@ -35,7 +35,12 @@ export const listSeasons = ({ registry, clock }: Pick<Deps, "clock" | "registry"
 /** Response of `GET /seasons`. `open` is true if the season accepts nominations today. */
 export const SeasonsResponse = z.object({
   items: z.array(
-    Season.omit({ awards: true, campaignId: true }).extend({
+    Season.omit({
+      allianceId: true,
+      awards: true,
+      campaignId: true,
+      meritsPerCluster: true,
+    }).extend({
       awards: z.array(AwardCodeSchema),
       open: z.boolean(),
     }),

@@ -44,8 +44,11 @@ export async function findSignedPledge(
   season: Season | undefined,
   owner: Unit | undefined,
 ): Promise<Pledge | undefined> {
-  if (season?.kind !== "annual" || !owner) return undefined;
-  return (await loadPledges(registry, season, owner)).find(({ signed }) => signed !== undefined);
+  if (season?.kind !== "annual" || season.campaignId === undefined || !owner) return undefined;
+  const campaignYear = { campaignId: season.campaignId, year: season.year };
+  return (await loadPledges(registry, campaignYear, owner)).find(
+    ({ signed }) => signed !== undefined,
+  );
 }
 
 const loadPledges = (

@@ -123,16 +123,21 @@ export type Registry = PledgeStore & {
   /** Lists the holders of all seats on the given day, except officers. */
   readonly listNonOfficerHolders: (day: LocalDate) => Promise<SeatHolder[]>;
   readonly findCluster: (id: string, year: number) => Promise<Cluster | undefined>;
-  readonly listClusters: (year: number) => Promise<Cluster[]>;
-  /** Finds a cluster's scoring scale for a year. */
-  readonly findScale: (clusterId: string, year: number) => Promise<ScoringScale | undefined>;
-  readonly listScales: (year: number) => Promise<ScoringScale[]>;
+  /** Lists the national clusters, or with `allianceId` that province's blocs. */
+  readonly listClusters: (year: number, allianceId?: string) => Promise<Cluster[]>;
+  /** Finds a cluster's scoring scale for a year. A bloc's needs its `allianceId`. */
+  readonly findScale: (
+    clusterId: string,
+    year: number,
+    allianceId?: string,
+  ) => Promise<ScoringScale | undefined>;
+  readonly listScales: (year: number, allianceId?: string) => Promise<ScoringScale[]>;
   /**
    * Saves a scoring scale and logs the event. Throws `IllegalMove` if the existing scale has
    * already been used for scoring, or its version is not `shownVersion` (0 for no scale).
    */
   readonly saveScale: (
-    scale: Pick<ScoringScale, "clusterId" | "year" | "criteria">,
+    scale: Pick<ScoringScale, "clusterId" | "allianceId" | "year" | "criteria">,
     context: SeatChangeContext,
     shownVersion?: number,
   ) => Promise<void>;
@@ -142,8 +147,12 @@ export type Registry = PledgeStore & {
    */
   readonly markScaleUsed: (scale: ScoringScale) => Promise<void>;
   readonly findSeason: (id: string) => Promise<Season | undefined>;
-  readonly listSeasons: () => Promise<Season[]>;
+  /** Lists the national seasons, or with `allianceId` that province's own, latest first. */
+  readonly listSeasons: (allianceId?: string) => Promise<Season[]>;
   readonly findCampaign: (id: string) => Promise<Campaign | undefined>;
+  readonly findSeasonCampaign: (
+    season: Pick<Season, "campaignId">,
+  ) => Promise<Campaign | undefined>;
   /** Loads the campaigns that the given seasons or campaign years belong to. */
   readonly findCampaignsForSeasons: (
     seasons: readonly Pick<Season, "campaignId">[],

@@ -1,94 +1,17 @@
 import type { Bilingual } from "../primitives.ts";
-import type { SeasonKind } from "../registry/registry.ts";
-import type { Slot } from "./documents/slots.ts";
-import type { StageName } from "./stages.ts";
+import {
+  type Award,
+  clusterRoute,
+  defineAward,
+  excellentMerits,
+  individualSlots,
+} from "./awards/define-award.ts";
+import { proposedAwards } from "./awards/proposed-awards.ts";
 
-export type NomineeKind = "collective" | "individual";
+export type { Award, NomineeKind } from "./awards/define-award.ts";
 
-/**
- * How documents word the award. A `title` is its name in quotation marks. Any other award is an
- * object (`as`), which the certificate prints in large letters above the inscription.
- */
-type Conferral = "title" | { readonly as: string; readonly inscription?: string };
-
-/** The definition of an award: eligible nominees, routes, required documents and signatory. */
-export type Award = {
-  /** The current name. Documents print the name of their day: see `awardNameOn`. */
-  readonly name: Bilingual;
-  readonly conferred: Conferral;
-  /** The citation that documents use for recipients. An annual season appends its year. */
-  readonly merits: string;
-  readonly for: readonly NomineeKind[];
-  /** The dossier slots that must be filled. */
-  readonly required: readonly Slot[];
-  readonly optional: readonly Slot[];
-  readonly routes: Readonly<Record<SeasonKind, readonly StageName[]>>;
-  /** The body named in the authority line and the signature block. */
-  readonly signedFor: "executive-committee" | "chairman";
-  /** A lifetime award: granted only once, and documents name no year. */
-  readonly once: boolean;
-  /** A prerequisite award that the nominee must have received for this many consecutive years. */
-  readonly follows?: { readonly award: string; readonly years: number };
-  /** Subject to a quota per cluster. */
-  readonly perCluster: boolean;
-  /** An annual award that requires a pledge for the year's campaign, if one was open. */
-  readonly pledged: boolean;
-  /** The percentage of votes that the decrees require. If absent, more than half. */
-  readonly passingPercent?: number;
-};
-
-const collectiveSlots: readonly Slot[] = [
-  "submission-letter",
-  "achievement-report",
-  "minutes",
-  "score-sheet",
-  "tax-confirmation",
-];
-const individualSlots: readonly Slot[] = ["submission-letter", "achievement-report", "minutes"];
-
-const clusterRoute: readonly StageName[] = [
-  "province-review",
-  "cluster-vote",
-  "appraisal",
-  "council-vote",
-  "decision",
-];
-const councilRoute: readonly StageName[] = [
-  "province-review",
-  "appraisal",
-  "council-vote",
-  "decision",
-];
-const directRoute: readonly StageName[] = ["province-review", "appraisal", "decision"];
-
-const excellentMerits = "đã có thành tích xuất sắc trong phong trào thi đua";
-
-const defineAward = ({
-  vi,
-  en,
-  annual = councilRoute,
-  ...definition
-}: { readonly vi: string; readonly en: string; readonly annual?: readonly StageName[] } & Pick<
-  Award,
-  "for" | "conferred" | "merits"
-> &
-  Partial<Omit<Award, "name" | "routes">>): Award => ({
-  name: { vi, en },
-  required: definition.for.includes("collective") ? collectiveSlots : individualSlots,
-  optional: ["evidence"],
-  routes: { annual, thematic: councilRoute, "ad-hoc": directRoute },
-  signedFor: "chairman",
-  once: false,
-  perCluster: false,
-  pledged: definition.conferred === "title",
-  ...definition,
-});
-
-/**
- * The catalogue of the Alliance's awards, and the only place that defines their routes, checklists
- * and wording.
- */
-export const awards = {
+/** The awards that the national Alliance grants. */
+export const nationalAwards = {
   FLAG_VCA: defineAward({
     vi: "Cờ thi đua của Ban Chấp hành Liên minh Hợp tác xã Việt Nam",
     en: "Emulation Flag of the Executive Committee of the Vietnam Cooperative Alliance",
@@ -173,6 +96,9 @@ export const awards = {
   }),
 } as const satisfies Readonly<Record<string, Award>>;
 
+/** The catalogue, and the only place that defines the awards' routes, checklists and wording. */
+export const awards = { ...nationalAwards, ...proposedAwards } as const;
+
 export type AwardCode = keyof typeof awards;
 
 export const isAwardCode = (text: string): text is AwardCode => Object.hasOwn(awards, text);
@@ -183,11 +109,28 @@ export const awardCodes: readonly AwardCode[] = Object.keys(awards).filter(isAwa
 /** Returns an award's definition, widened from its literal type to `Award`. */
 export const getAward = (code: AwardCode): Award => awards[code];
 
+export const isNationalAward = (code: AwardCode): boolean =>
+  getAward(code).grantor === "national-alliance";
+
+/** An award of the Prime Minister or the President. */
+export const isStateAward = (code: AwardCode): boolean =>
+  ["prime-minister", "president"].includes(getAward(code).grantor);
+
+/** The codes that national forms, reports and the API list. */
+export const nationalAwardCodes: readonly AwardCode[] = awardCodes.filter(isNationalAward);
+
+/** Returns the award that a bloc's next ranks are proposed for, if there is one. */
+export const runnerUpOf = (code: AwardCode): AwardCode | undefined =>
+  awardCodes.find((other) => other === getAward(code).runnerUp);
+
 const shortNames: Readonly<Partial<Record<AwardCode, Bilingual>>> = {
   FLAG_VCA: { vi: "Cờ thi đua", en: "Emulation Flag" },
   MERIT_BCH: { vi: "Bằng khen của Ban Chấp hành", en: "Executive Committee’s Certificate" },
   MERIT_CHAIR: { vi: "Bằng khen của Chủ tịch", en: "Chairman’s Certificate" },
   MEDAL_COOP: { vi: "Kỷ niệm chương", en: "Commemorative Medal" },
+  COMMENDATION: { vi: "Giấy khen", en: "Letter of Commendation" },
+  MERIT_PROVINCE: { vi: "Bằng khen của UBND tỉnh", en: "Provincial Certificate" },
+  FLAG_PROVINCE: { vi: "Cờ thi đua của UBND tỉnh", en: "Provincial Flag" },
 };
 
 /** The name for captions and rows of lists. Documents always print the full name. */

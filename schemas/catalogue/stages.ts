@@ -46,11 +46,23 @@ export const stages = {
     shortTitle: { vi: "Chủ tịch ký", en: "Chairman" },
     workingDays: 10,
   },
+  // Its holder may return or refuse the dossier, but only sending a submission advances it.
+  dispatch: {
+    kind: "review",
+    title: { vi: "Trình cấp có thẩm quyền khen thưởng", en: "Submission to the grantor" },
+    shortTitle: { vi: "Trình khen", en: "Submission" },
+    workingDays: 20,
+  },
 } as const satisfies Readonly<Record<string, StageRule>>;
 
 export type StageName = keyof typeof stages;
 
 export const isStage = (text: string): text is StageName => Object.hasOwn(stages, text);
+
+/** The stages of the national Alliance's own awards, in order. */
+export const nationalStageNames: readonly StageName[] = Object.keys(stages)
+  .filter(isStage)
+  .filter((name) => name !== "dispatch");
 
 /** Returns a stage's definition, widened from its literal type to `StageRule`. */
 export const getStageRule = (name: StageName): StageRule => stages[name];

@@ -33,6 +33,7 @@ export const MailKind = z.enum([
   "waiting-for-decision",
   "rejected",
   "not-chosen",
+  "proposed",
   "withdrawn",
   "lapsed",
   "reminder",

@@ -108,6 +108,8 @@ export const NominationEnding = z.enum([
   "not-chosen",
   "withdrawn",
   "lapsed",
+  /** Sent to a grantor who decides on paper. */
+  "proposed",
 ]);
 export type NominationEnding = z.infer<typeof NominationEnding>;
 

@@ -28,6 +28,8 @@ export type Criterion = z.infer<typeof Criterion>;
  */
 export const ScoringScale = z.object({
   clusterId: Slug,
+  /** Set for a bloc's scale. */
+  allianceId: Slug.optional(),
   year: z.int().min(2000).max(2100),
   criteria: z.array(Criterion).min(1).max(scoreRules.maxCriteria),
   /** The scale has been used for scoring and can no longer change. */

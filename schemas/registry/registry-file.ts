@@ -21,6 +21,9 @@ const KnownAward = z.string().refine((code): boolean => isAwardCode(code), {
 const NewSeason = Season.extend({
   awards: z.array(KnownAward).min(1),
   openToCooperatives: z.array(KnownAward).optional(),
+}).refine(({ allianceId, campaignId }) => allianceId !== undefined || campaignId !== undefined, {
+  path: ["campaignId"],
+  error: "a national season needs a campaign",
 });
 
 /** The version of the registry's storage layout. Raising it makes a data file load again. */

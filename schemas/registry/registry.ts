@@ -115,9 +115,13 @@ export const PersonRole = Validity.extend({
 });
 export type PersonRole = z.infer<typeof PersonRole>;
 
-/** The provincial alliances that compete and vote together in one year. */
+/**
+ * The provincial alliances that compete and vote together in one year. With `allianceId` it is a
+ * bloc, whose members are that province's units.
+ */
 export const Cluster = z.object({
   id: Slug,
+  allianceId: Slug.optional(),
   name: NonEmptyString,
   year: z.int().min(2000).max(2100),
   members: z.array(Slug).min(1),
@@ -139,10 +143,13 @@ export type SeasonKind = z.infer<typeof SeasonKind>;
 /** One round of nominations with its opening and closing dates, both inclusive. */
 export const Season = z.object({
   id: Slug,
+  /** The province that runs it. If absent, the season is national. */
+  allianceId: Slug.optional(),
   name: NonEmptyString,
   kind: SeasonKind,
   year: z.int().min(2000).max(2100),
-  campaignId: Slug,
+  /** A province's own season belongs to no campaign. */
+  campaignId: Slug.optional(),
   opens: LocalDate,
   closes: LocalDate,
   awards: z.array(z.string()).min(1),
@@ -153,6 +160,8 @@ export const Season = z.object({
   openToCooperatives: z.array(z.string()).optional(),
   /** The quota of emulation flags per cluster. */
   flagsPerCluster: PositiveInt.default(3),
+  /** The places after the flags in each bloc, proposed for the flag's `runnerUp`. */
+  meritsPerCluster: PositiveInt.optional(),
   /**
    * The working days for which nominees are published before the council votes. If absent, they are
    * not published.

@@ -73,14 +73,20 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     listNonOfficerHolders: (day) => Promise.resolve(withPeople(officesOn(day))),
     findCluster: (id, year) =>
       Promise.resolve(clusters.find((item) => item.id === id && item.year === year)),
-    listClusters: (year) => Promise.resolve(clusters.filter((item) => item.year === year)),
+    listClusters: (year, allianceId) =>
+      Promise.resolve(
+        clusters.filter((item) => item.year === year && item.allianceId === allianceId),
+      ),
     findScale: () => Promise.resolve(undefined),
     listScales: () => Promise.resolve([]),
     saveScale: unsupported,
     markScaleUsed: unsupported,
     findSeason: (id) => Promise.resolve(seasons.find((item) => item.id === id)),
-    listSeasons: () => Promise.resolve(seasons),
+    listSeasons: (allianceId) =>
+      Promise.resolve(seasons.filter((item) => item.allianceId === allianceId)),
     findCampaign: (id) => Promise.resolve(campaigns.find((item) => item.id === id)),
+    findSeasonCampaign: ({ campaignId }) =>
+      Promise.resolve(campaigns.find(({ id }) => id === campaignId)),
     findCampaignsForSeasons: (of) =>
       Promise.resolve(campaigns.filter(({ id }) => of.some(({ campaignId }) => campaignId === id))),
     listCampaignYears: () => Promise.resolve([]),

@@ -12,6 +12,10 @@ export type ItemKey = { readonly PK: string; readonly SK: string };
  */
 export const sha256Hex = (text: string): string => createHash("sha256").update(text).digest("hex");
 
+/** A province has its own partitions, so national lists never read its rows. */
+const scoped = (partition: string, allianceId: string | undefined) =>
+  allianceId === undefined ? partition : `${partition}#${allianceId}`;
+
 const padTo3 = (value: number) => String(value).padStart(3, "0");
 const padTo6 = (value: number) => String(value).padStart(6, "0");
 
@@ -56,7 +60,10 @@ export const keys = {
   seatEvent: (number: number): ItemKey => ({ PK: "SEAT-LOG", SK: `EVENT#${padTo6(number)}` }),
   cluster: (id: string, year: number): ItemKey => ({ PK: `CLUSTER#${id}`, SK: `YEAR#${year}` }),
   /** A year has few scales, so they share one partition. */
-  scale: (clusterId: string, year: number): ItemKey => ({ PK: `SCALES#${year}`, SK: clusterId }),
+  scale: (clusterId: string, year: number, allianceId?: string): ItemKey => ({
+    PK: scoped(`SCALES#${year}`, allianceId),
+    SK: clusterId,
+  }),
   /** The version of the registry's storage layout. */
   registryLayout: (): ItemKey => registryLayoutKey,
   season: (id: string): ItemKey => ({ PK: `SEASON#${id}`, SK: "SEASON" }),
@@ -202,9 +209,9 @@ export const indexPartitions = {
   /** All 256 email shards. */
   placesOfEmails: () =>
     Array.from({ length: 256 }, (_, shard) => `EMAILS#${shard.toString(16).padStart(2, "0")}`),
-  placeOfClusters: (year: number) => `CLUSTERS#${year}`,
+  placeOfClusters: (year: number, allianceId?: string) => scoped(`CLUSTERS#${year}`, allianceId),
   placeOfAwards: (year: number) => `AWARDS#${year}`,
-  placeOfSeasons: () => "SEASONS",
+  placeOfSeasons: (allianceId?: string) => scoped("SEASONS", allianceId),
   placeOfPledges: ({ campaignId, year }: CampaignYearKey, allianceId: string) =>
     `PLEDGES#${campaignId}#${year}#${allianceId}`,
   placeOfOwner: (ownerId: string) => `OWNER#${ownerId}`,

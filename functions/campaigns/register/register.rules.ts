@@ -1,4 +1,4 @@
-import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import type { Pledge, PledgeTarget } from "../../../schemas/registry/pledge.ts";
 import { type Language, Line } from "../../../schemas/primitives.ts";
@@ -129,7 +129,7 @@ const pledgeForm = (
       label: messages.titles,
       hint: messages.titlesHint,
       error: errors.titles,
-      options: awardCodes
+      options: nationalAwardCodes
         .filter((code) => getAward(code).pledged)
         .map((value) => ({ value, label: getAward(value).name[language] })),
     }),

@@ -1,4 +1,4 @@
-import { isStage, type StageName, stages } from "../../../schemas/catalogue/stages.ts";
+import { nationalStageNames, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { WaitingTotals } from "../../../schemas/nominations/stage.ts";
@@ -43,7 +43,7 @@ export function countSwept(waiting: WaitingTotals["totals"], now: Instant) {
 
 function sumByStage(waiting: readonly Waiting[]): readonly PipelineColumn[] {
   const sum = (items: readonly Waiting[]) => items.reduce((total, { count }) => total + count, 0);
-  return (["returned", ...Object.keys(stages).filter(isStage)] as const).map((stage) => {
+  return (["returned", ...nationalStageNames] as const).map((stage) => {
     const here = waiting.filter((item) => item.stage === stage);
     return { stage, count: sum(here), overdue: sum(here.filter(({ isLate }) => isLate)) };
   });

@@ -75,7 +75,7 @@ const updateClusters = async (
   const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
   // A season may still be in progress two years later.
   const years = [-2, -1, 0, 1].map((offset) => thisYear + offset);
-  const clusters = (await mapInBatches(years, registry.listClusters)).flat();
+  const clusters = (await mapInBatches(years, (year) => registry.listClusters(year))).flat();
   const merged = clusters.filter(({ members }) => members.some((id) => successors.has(id)));
   const updatable = merged.filter(({ id }) => !openVotes.some(({ clusterId }) => clusterId === id));
   for (const cluster of updatable) {

@@ -27,6 +27,7 @@ export const nominationMessages = defineMessages({
       "not-chosen": "Đề nghị chưa được chọn trong đợt này",
       withdrawn: "Đề nghị đã được rút",
       lapsed: "Đề nghị đã hết hạn",
+      proposed: "Đã trình cấp có thẩm quyền",
     },
     endedNext: {
       decided: "Xin chúc mừng! Quyết định có mã để ai cũng kiểm tra được.",
@@ -34,6 +35,7 @@ export const nominationMessages = defineMessages({
       "not-chosen": "Hồ sơ vẫn được lưu; đợt sau có thể đề nghị lại.",
       withdrawn: "Không ai phải xử lý gì thêm. Hồ sơ vẫn được lưu ở đây.",
       lapsed: "Đã quá hạn nhiều lần mà chưa có trả lời. Có thể tạo đề nghị mới.",
+      proposed: "Đơn vị không cần làm gì thêm. Khi có trả lời, kết quả sẽ hiện ở đây.",
     },
     reason: "Lý do",
     seeDecision: (number: string) => `Xem quyết định số ${number}`,
@@ -133,6 +135,7 @@ export const nominationMessages = defineMessages({
       "not-chosen": "The nomination was not chosen this time",
       withdrawn: "The nomination was withdrawn",
       lapsed: "The nomination has lapsed",
+      proposed: "Submitted to the grantor",
     },
     endedNext: {
       decided: "Congratulations! Anyone can verify the decision.",
@@ -140,6 +143,7 @@ export const nominationMessages = defineMessages({
       "not-chosen": "The dossier is kept; you may nominate again next season.",
       withdrawn: "No further action is needed. The dossier is kept here.",
       lapsed: "Several due dates passed without an answer. You may start a new nomination.",
+      proposed: "There is nothing left for you to do. The answer will appear here.",
     },
     reason: "Reason",
     seeDecision: (number: string) => `See decision ${number}`,

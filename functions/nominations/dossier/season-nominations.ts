@@ -6,7 +6,7 @@ import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.t
 import type { Deps } from "../../ports/deps.ts";
 import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 
-/** Loads an organisation's nominations in a season that are open or ended in an award. */
+/** Loads an organisation's nominations in a season that are open, awarded or proposed. */
 export async function loadSeasonNominations(
   { nominations }: Pick<Deps, "nominations">,
   { id, opens }: Season,
@@ -16,7 +16,7 @@ export async function loadSeasonNominations(
   const all = await nominations.listCreatedSince(ownerId, dayBefore(opens));
   return all.filter(
     ({ seasonId, state, ending }) =>
-      seasonId === id && (state !== "closed" || ending === "decided"),
+      seasonId === id && (state !== "closed" || ending === "decided" || ending === "proposed"),
   );
 }
 

@@ -42,7 +42,7 @@ export type NominationObstacle =
   | { readonly kind: "facts-unconfirmed"; readonly facts: readonly FactName[] };
 
 export type EligibilityInput = {
-  readonly season: Pick<Season, "opens" | "closes" | "awards" | "year">;
+  readonly season: Pick<Season, "allianceId" | "opens" | "closes" | "awards" | "year">;
   readonly campaign: Pick<Campaign, "from" | "until"> | undefined;
   readonly award: AwardCode;
   readonly nominee: { readonly kind: NomineeKind };
@@ -79,7 +79,7 @@ export const seasonObstacles = (
   return [
     ...(day < season.opens ? [{ kind: "season-not-open", opens: season.opens } as const] : []),
     ...(day > season.closes ? [{ kind: "season-closed", closes: season.closes } as const] : []),
-    ...(campaign !== undefined && isInForce(campaign, day)
+    ...(season.allianceId !== undefined || (campaign !== undefined && isInForce(campaign, day))
       ? []
       : [{ kind: "campaign-not-in-force", ...(until !== undefined && { until }) } as const]),
   ];

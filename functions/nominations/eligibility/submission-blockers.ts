@@ -46,7 +46,7 @@ export const loadSubmissionBlockers = async (
   const { award, nominee } = nomination;
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
   const [campaign, pastAwards, submittedAwards, unpledged] = await Promise.all([
-    registry.findCampaign(season.campaignId),
+    registry.findSeasonCampaign(season),
     loadPastAwards({ registry }, nominee),
     loadSubmittedAwards({ nominations }, { season, award }, owner.id, nominee, preloaded),
     findPledgeObstacles({ registry, clock }, { season, award, owner }),

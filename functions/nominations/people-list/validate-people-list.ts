@@ -29,7 +29,7 @@ export async function loadPeopleListObstacles(
 ): Promise<readonly NominationObstacle[]> {
   const day = toLocalDate(clock.now());
   const [campaign, legalChanges] = await Promise.all([
-    registry.findCampaign(season.campaignId),
+    registry.findSeasonCampaign(season),
     registry.listLegalChanges(),
   ]);
   const anyIndividual = { nominee: { kind: "individual" }, pastAwards: undefined } as const;
@@ -53,7 +53,7 @@ export async function validatePeopleList(
   const [units, seasonNominations, campaign] = await Promise.all([
     loadAwardsByUnit(deps, [owner.id]),
     loadSeasonNominations(deps, season, owner.id),
-    deps.registry.findCampaign(season.campaignId),
+    deps.registry.findSeasonCampaign(season),
   ]);
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
   const rivals = seasonNominations.flatMap((other) => (other.award === award ? other.nominee : []));

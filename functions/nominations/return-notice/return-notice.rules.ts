@@ -9,6 +9,7 @@ import type { Organisation, Season } from "../../../schemas/registry/registry.ts
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { formatOfficialDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { formatGrantPhrase } from "../letters/grant.rules.ts";
 import { letterMessages } from "../letters/letter.messages.ts";
 
@@ -42,7 +43,8 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
   const { nomination, season, owner, returned, reviewedVersion, mode } = facts;
   const { answer, answeredAt, stage } = returned;
   if (answer?.outcome !== "returned" || answeredAt === undefined) return undefined;
-  const form = returnNoticeTemplates[stage];
+  const reviewStage = isProvincial(nomination) ? "province-review" : "appraisal";
+  const form = returnNoticeTemplates[stage === "dispatch" ? reviewStage : stage];
   const grant = formatGrantPhrase({ award: nomination.award, year: season.year }, season.kind);
   const due = toLocalDate(dueAfterWorkingDays(facts.revision.openedAt, revisionWorkingDays));
   const submittedOn = formatOfficialDate(toLocalDate(reviewedVersion.submittedAt));

@@ -7,6 +7,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { dispatchSeat } from "../../../schemas/rules/provincial.rules.ts";
 
 /** The seat that holds a nomination and its due date, plus the cluster for a cluster vote. */
 type HolderAssignment = {
@@ -68,6 +69,8 @@ const findDefaultHolder = async (
     case "appraisal":
     case "council-vote":
       return { holder: { role: "desk", organisationId: nationalAllianceId } };
+    case "dispatch":
+      return { holder: dispatchSeat(nomination) };
     case "decision":
       return { holder: { role: "chairman", organisationId: nationalAllianceId } };
   }

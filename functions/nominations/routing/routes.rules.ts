@@ -1,4 +1,4 @@
-import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getAward, type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination, PlannedStage } from "../../../schemas/nominations/nomination.ts";
 import type {
@@ -39,9 +39,14 @@ export const planStageRoute = (input: StageRouteInput): PlannedStage[] =>
       secondsToAnswer: workingDaysToTimeoutSeconds(getStageRule(name).workingDays),
     }));
 
-/** A provincial alliance does not review its own dossier, and a national unit has no province. */
-const skippedStages = ({ owner }: StageRouteInput): readonly StageName[] => {
-  if (owner === "provincial-alliance") return ["province-review"];
+/**
+ * A national unit has no province, and a provincial alliance does not review its own dossier. What
+ * a province proposes to another grantor never passes the national bodies.
+ */
+const skippedStages = ({ award, owner }: StageRouteInput): readonly StageName[] => {
   if (owner === "unit" || owner === "national-alliance") return ["province-review", "cluster-vote"];
-  return [];
+  const national: readonly StageName[] = isNationalAward(award)
+    ? []
+    : ["appraisal", "council-vote"];
+  return owner === "provincial-alliance" ? ["province-review", ...national] : national;
 };

@@ -5,6 +5,7 @@ import type {
 } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/runtime/steps.ts";
+import { type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
@@ -33,7 +34,7 @@ export async function closeNomination(
   const { links, mailer, nominations } = deps;
   const nomination = await nominations.find(nominationId);
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
-  const { ending, reason } = toEnding(outcome);
+  const { ending, reason } = toEnding(outcome, nomination.award);
   const isClosing = nomination.state !== "closed";
   const after = isClosing
     ? toClosedNomination(nomination, { ending, reason }, deps.clock.now())
@@ -77,10 +78,11 @@ const toClosedNomination = (
 /** Maps the last stage's outcome to the nomination's ending and the reason to show. */
 const toEnding = (
   outcome: StageOutcome,
+  award: AwardCode,
 ): { readonly ending: NominationEnding; readonly reason: string } => {
   switch (outcome.outcome) {
     case "advanced":
-      return { ending: "decided", reason: "" };
+      return { ending: isNationalAward(award) ? "decided" : "proposed", reason: "" };
     case "rejected":
     case "not-chosen":
       return { ending: outcome.outcome, reason: outcome.reason };

@@ -81,6 +81,12 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
       `Quyết định số ${number} đã được ký và ban hành. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của hồ sơ.`,
     button: "Xem hồ sơ và quyết định",
   },
+  proposed: {
+    subject: "Đã trình khen thưởng",
+    body: () =>
+      "Đề nghị đã được trình cấp có thẩm quyền khen thưởng. Ông/bà không cần làm gì thêm; khi có trả lời, kết quả sẽ hiện ở trang của hồ sơ.",
+    button: "Xem hồ sơ",
+  },
   rejected: {
     subject: "Đề nghị không được chấp thuận",
     body: () =>

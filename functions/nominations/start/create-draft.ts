@@ -63,7 +63,7 @@ export async function createDraftNomination(
     await Promise.all([
       loadAwardsByUnit(deps, [owner.id]),
       isPerson || isMeritCertificate(award) ? loadSeasonNominations(deps, season, owner.id) : [],
-      deps.registry.findCampaign(season.campaignId),
+      deps.registry.findSeasonCampaign(season),
       findPledgeObstacles(deps, { season, award, owner }),
       findResponsibleAlliance(deps, owner),
       deps.registry.listLegalChanges(),

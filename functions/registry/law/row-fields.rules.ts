@@ -1,4 +1,4 @@
-import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import { LegalRow } from "../../../schemas/law/legal-register.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
@@ -81,5 +81,5 @@ export const confirmation = ({ confirmed }: { readonly confirmed: boolean }) =>
 export const awardsField = (language: Language) =>
   field.checkboxes({
     label: lawMessages[language].awards,
-    options: awardCodes.map((value) => ({ value, label: getAward(value).name[language] })),
+    options: nationalAwardCodes.map((value) => ({ value, label: getAward(value).name[language] })),
   });

@@ -1,4 +1,4 @@
-import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import { type Campaign, type Season, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
@@ -46,7 +46,7 @@ export const firstSeasonForm = (today: LocalDate, defaultNames: DefaultNames): F
     flags: "3",
     published: "10",
     pledge: "required",
-    awards: awardCodes,
+    awards: nationalAwardCodes,
   };
 };
 
@@ -115,7 +115,10 @@ export const seasonForm = (language: Language, campaigns: readonly Campaign[]) =
       awards: field.checkboxes({
         label: messages.awards,
         error: errors.awards,
-        options: awardCodes.map((value) => ({ value, label: getAward(value).name[language] })),
+        options: nationalAwardCodes.map((value) => ({
+          value,
+          label: getAward(value).name[language],
+        })),
       }),
       flags: field.number({ label: messages.flags, error: errors.flags, min: 1, max: 50 }),
       published: publicationDaysField(language),

@@ -52,7 +52,7 @@ export function setSeasonDays(
         if (canonicalJson(season) !== canonicalJson(existing)) {
           const campaigns = extendCampaignToCover(
             season,
-            await registry.findCampaign(season.campaignId),
+            await registry.findSeasonCampaign(season),
           );
           const facts = {
             name: season.name,

@@ -31,7 +31,7 @@ export const SeasonsTable = ({ language, seasons, campaigns }: SeasonsProps) => 
         name,
         kind: registryText.seasonKinds[kind],
         days: messages.between(formatShortDate(opens), formatShortDate(closes)),
-        campaign: campaignName(campaignId),
+        campaign: campaignId === undefined ? "" : campaignName(campaignId),
         act: (
           <div class="row-acts">
             {daysPublished !== undefined && (

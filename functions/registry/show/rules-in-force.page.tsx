@@ -1,4 +1,4 @@
-import { awardCodes } from "../../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
@@ -25,7 +25,7 @@ type Props = {
 export const RulesInForce = ({ day, regulations }: Props) => {
   const { language } = usePageContext();
   const { inForce: messages, bodyNames } = regulationMessages[language];
-  const rules = awardCodes.flatMap((award) =>
+  const rules = nationalAwardCodes.flatMap((award) =>
     votingBodiesOf(award).map((body) => {
       const rule = resolveVoteRule({ body }, award, day, regulations);
       return {

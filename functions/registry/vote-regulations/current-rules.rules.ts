@@ -1,4 +1,4 @@
-import { awardCodes, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { resolveVoteRule } from "../../votes/session/applicable-rule.rules.ts";
@@ -39,6 +39,8 @@ export const describeCurrentQuorum = (
   today: LocalDate,
   existingRegulations: readonly VoteRegulation[],
 ): string => {
-  const rules = awardCodes.flatMap((award) => currentRules(award, today, existingRegulations));
+  const rules = nationalAwardCodes.flatMap((award) =>
+    currentRules(award, today, existingRegulations),
+  );
   return [...new Set(rules.map(({ rule }) => formatShare(rule.quorum)))].join("; ");
 };

@@ -1,4 +1,4 @@
-import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import { regulations as builtInRegulations } from "../../../schemas/catalogue/votes/regulations.ts";
 import { voteRules } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
@@ -62,7 +62,7 @@ export const regulationForm = (language: Language, context: Context) => {
     awards: field.checkboxes({
       label: messages.awards,
       error: errors.awards,
-      options: awardCodes.map((value) => ({
+      options: nationalAwardCodes.map((value) => ({
         value,
         label: awardTitle(value, language),
         hint: messages.today(describeCurrentShare(value, today, existingRegulations, language)),

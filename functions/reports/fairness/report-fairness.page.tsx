@@ -1,4 +1,4 @@
-import { getAward, awards } from "../../../schemas/catalogue/awards.ts";
+import { getAward, nationalAwards } from "../../../schemas/catalogue/awards.ts";
 import {
   cooperativeShare,
   fairnessRules,
@@ -110,7 +110,10 @@ const PeriodFilter = ({ pageContext: { language }, report: { period }, years }: 
         value={period.award ?? "all"}
         options={[
           { value: "all", label: allAwards },
-          ...Object.entries(awards).map(([value, { name }]) => ({ value, label: name[language] })),
+          ...Object.entries(nationalAwards).map(([value, { name }]) => ({
+            value,
+            label: name[language],
+          })),
         ]}
       />
     </FilterRow>

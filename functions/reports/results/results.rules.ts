@@ -1,6 +1,10 @@
-import { type AwardCode, awardCodes, isAwardCode } from "../../../schemas/catalogue/awards.ts";
+import {
+  type AwardCode,
+  nationalAwardCodes,
+  isAwardCode,
+} from "../../../schemas/catalogue/awards.ts";
 import { type Slot, slotNames } from "../../../schemas/catalogue/documents/slots.ts";
-import { isStage, stages } from "../../../schemas/catalogue/stages.ts";
+import { nationalStageNames } from "../../../schemas/catalogue/stages.ts";
 import type { DecisionReference } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import {
@@ -101,7 +105,7 @@ export const buildResultsReport = (data: ResultsData): ResultsReport => {
     changes: listLaterChanges(data),
     all: sumGrants(granted),
     seasons: groupBySeason(seasons, granted),
-    awards: awardCodes
+    awards: nationalAwardCodes
       .map((award) => ({ award, ...sumGrants(granted.filter((a) => a.award === award)) }))
       .filter(hasGrants),
     kinds,
@@ -197,7 +201,7 @@ const compareGroups = (a: string | undefined, b: string | undefined): number =>
     : compareNames(a, b);
 
 const summariseStages = (sums: readonly StageSum[]): StageResult[] =>
-  ([...Object.keys(stages).filter(isStage), "revision"] as const).flatMap((stage) => {
+  ([...nationalStageNames, "revision"] as const).flatMap((stage) => {
     const matching = sums.filter((entry) => entry.stage === stage);
     const total = (name: "advanced" | "days" | "late" | "not-chosen" | "rejected" | "returned") =>
       sum(matching.map((entry) => entry[name]));

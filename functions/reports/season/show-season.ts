@@ -82,6 +82,7 @@ const roleByStage: Readonly<Record<Exclude<WaitingCount["awaited"], "revision">,
   appraisal: "desk",
   "council-vote": "desk",
   decision: "chairman",
+  dispatch: "desk",
 };
 
 export const handler = page({

@@ -60,7 +60,7 @@ export async function checkSessionEligibility(
   const [candidates, members, campaign] = await Promise.all([
     buildCandidates(deps, nominations, selectedIds),
     loadMembersWithUnits(deps, body, offices, day, selectedIds.length > 0),
-    deps.registry.findCampaign(season.campaignId),
+    deps.registry.findSeasonCampaign(season),
   ]);
   const electorate = members.map(({ units, ...member }) => ({
     ...member,

@@ -107,7 +107,7 @@ async function loadVoteConditions(
       return { cluster, seats };
     };
     const [campaign, voters] = await Promise.all([
-      registry.findCampaign(season.campaignId),
+      registry.findSeasonCampaign(season),
       loadSeats(),
     ]);
     return { campaign, ...voters };

@@ -50,6 +50,7 @@ export async function readProgress(baseUrl: string, run: TourRun | undefined): P
   if (status !== 200) throw new Error(`Reading the tour's nomination returned status ${status}`);
   const nomination = NominationStatus.parse(JSON.parse(html));
   if (nomination.state === "closed") return { step: undefined, nomination };
+  if (nomination.stage === "dispatch") throw new Error("The tour follows only a national award");
   return { step: nomination.state === "in-stage" ? nomination.stage : "submit", nomination };
 }
 

@@ -32,9 +32,11 @@ type NoticeTemplate = {
 /**
  * The letterhead and signature block of a return notice, by the stage that returned the dossier.
  * Votes are secret, so their notices name an office and no voter. The signature stage never returns
- * a dossier; its entry repeats the desk's.
+ * a dossier; its entry repeats the desk's. A return at `dispatch` uses its holder's review stage.
  */
-export const returnNoticeTemplates: Readonly<Record<StageName, NoticeTemplate>> = {
+export const returnNoticeTemplates: Readonly<
+  Record<Exclude<StageName, "dispatch">, NoticeTemplate>
+> = {
   "province-review": { code: "TB-LMHTX", instead: "TL. CHỦ TỊCH", title: "NGƯỜI THẨM ĐỊNH" },
   "cluster-vote": { code: "TB-CTĐ", title: "CỤM TRƯỞNG" },
   appraisal: {

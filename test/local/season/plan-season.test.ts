@@ -5,7 +5,7 @@ import { loadGroupsOf2021, inventedName } from "../../../infra/scenarios/season/
 import { planSeason } from "../../../infra/scenarios/season/plan-season.ts";
 import { requiredSampleDocuments } from "../../../infra/scenarios/season/play-half-year.ts";
 import { buildSeasonRegistry } from "../../../infra/scenarios/season/season-registry.ts";
-import { awardCodes, awards } from "../../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes, awards } from "../../../schemas/catalogue/awards.ts";
 import { publishedAwardCounts } from "../../../schemas/catalogue/reports/published-award-counts.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 
@@ -91,7 +91,7 @@ it("generates thousands of unique names before it adds a number", () => {
   expect(names.slice(0, 7_000).every((name) => name.endsWith(" Mẫu"))).toBe(true);
 });
 
-it.each(awardCodes)("provides the attachments that %s requires", async (award) => {
+it.each(nationalAwardCodes)("provides the attachments that %s requires", async (award) => {
   const papers = requiredSampleDocuments(award);
   expect(papers.map(({ slot }) => slot).sort()).toEqual([...awards[award].required].sort());
   for (const { bytes, mediaType } of papers) {

@@ -176,22 +176,27 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       return { holders: await attachPeople(uniqueSeats, people), hasMore };
     },
     findCluster: (id, year) => table.get(Cluster, keys.cluster(id, year)),
-    listClusters: async (year) => {
-      const query = { index: "byPlace", partition: indexPartitions.placeOfClusters(year) } as const;
+    listClusters: async (year, allianceId) => {
+      const query = {
+        index: "byPlace",
+        partition: indexPartitions.placeOfClusters(year, allianceId),
+      } as const;
       return (await table.queryAll(Cluster, query)).toSorted((a, b) =>
         compareNames(a.name, b.name),
       );
     },
     findSeason: (id) => table.get(Season, keys.season(id)),
-    listSeasons: () =>
+    listSeasons: (allianceId) =>
       table.queryAll(Season, {
         index: "byPlace",
-        partition: indexPartitions.placeOfSeasons(),
+        partition: indexPartitions.placeOfSeasons(allianceId),
         newestFirst: true,
       }),
     findCampaign: (id) => table.get(Campaign, keys.campaign(id)),
+    findSeasonCampaign: async ({ campaignId }) =>
+      campaignId === undefined ? undefined : table.get(Campaign, keys.campaign(campaignId)),
     findCampaignsForSeasons: (seasons) => {
-      const ids = new Set(seasons.map(({ campaignId }) => campaignId));
+      const ids = new Set(seasons.flatMap(({ campaignId }) => campaignId ?? []));
       return table.getMany(Campaign, [...ids].map(keys.campaign));
     },
     ...createJoinRequestMethods(table),

@@ -12,15 +12,16 @@ export const createScaleMethods = (
   table: WorkTable,
   clock: Clock,
 ): Pick<Registry, "saveScale" | "findScale" | "listScales" | "markScaleUsed"> => {
-  const findScale = (clusterId: string, year: number) =>
-    table.get(ScoringScale, keys.scale(clusterId, year));
+  const findScale = (clusterId: string, year: number, allianceId?: string) =>
+    table.get(ScoringScale, keys.scale(clusterId, year, allianceId));
   return {
     findScale,
-    listScales: (year) => table.queryAll(ScoringScale, { partition: keys.scale("", year).PK }),
+    listScales: (year, allianceId) =>
+      table.queryAll(ScoringScale, { partition: keys.scale("", year, allianceId).PK }),
     saveScale: (newScale, { actor, facts }, shownVersion) =>
       writeWithSeatLog(table, async () => {
-        const { clusterId, year, criteria } = newScale;
-        const existing = await findScale(clusterId, year);
+        const { clusterId, allianceId, year, criteria } = newScale;
+        const existing = await findScale(clusterId, year, allianceId);
         if (existing?.used)
           throw new IllegalMove(
             `Scale of cluster ${clusterId} for ${year} has already been used for scoring`,
@@ -33,8 +34,9 @@ export const createScaleMethods = (
           writes: [
             {
               put: {
-                ...keys.scale(clusterId, year),
+                ...keys.scale(clusterId, year, allianceId),
                 clusterId,
+                ...(allianceId !== undefined && { allianceId }),
                 year,
                 criteria,
                 used: false,
@@ -45,13 +47,14 @@ export const createScaleMethods = (
           ],
         };
       }),
-    markScaleUsed: async ({ clusterId, year, criteria, used, version }) => {
+    markScaleUsed: async ({ clusterId, allianceId, year, criteria, used, version }) => {
       if (used) return;
-      const at = keys.scale(clusterId, year);
+      const at = keys.scale(clusterId, year, allianceId);
       try {
         await table.write([{ at, set: { used: true, version: version + 1 }, when: { version } }]);
       } catch (error) {
-        const current = error instanceof StaleWrite ? await findScale(clusterId, year) : undefined;
+        const current =
+          error instanceof StaleWrite ? await findScale(clusterId, year, allianceId) : undefined;
         // Ignore the conflict if a concurrent request marked the same scale as used.
         if (!current?.used || canonicalJson(current.criteria) !== canonicalJson(criteria))
           throw error;

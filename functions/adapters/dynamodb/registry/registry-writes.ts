@@ -208,7 +208,7 @@ export const buildRegistryWrites = (file: RegistryFile): TableWrite[] => [
   ...file.clusters.map((cluster) => ({
     put: {
       ...keys.cluster(cluster.id, cluster.year),
-      placePK: indexPartitions.placeOfClusters(cluster.year),
+      placePK: indexPartitions.placeOfClusters(cluster.year, cluster.allianceId),
       placeSK: cluster.id,
       ...cluster,
     },
@@ -217,7 +217,7 @@ export const buildRegistryWrites = (file: RegistryFile): TableWrite[] => [
   ...file.seasons.map((season) => ({
     put: {
       ...keys.season(season.id),
-      placePK: indexPartitions.placeOfSeasons(),
+      placePK: indexPartitions.placeOfSeasons(season.allianceId),
       placeSK: `${season.closes}#${season.id}`,
       ...season,
     },

@@ -6,7 +6,7 @@ import {
 } from "../../../../functions/nominations/eligibility/competence.rules.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
-import { awardCodes } from "../../../../schemas/catalogue/awards.ts";
+import { nationalAwardCodes } from "../../../../schemas/catalogue/awards.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { OrganisationKind, type Season } from "../../../../schemas/registry/registry.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
@@ -38,7 +38,7 @@ describe("who grants an award", () => {
 
   it("names a grantor for every award and kind, and withholds only cooperatives' two titles", () => {
     const proposals = OrganisationKind.options.flatMap((kind) =>
-      awardCodes.map((award) => ({ season: {}, award, owner: { kind } })),
+      nationalAwardCodes.map((award) => ({ season: {}, award, owner: { kind } })),
     );
     expect(proposals.filter((item) => findCompetences(item, "2026-01-05").length === 0)).toEqual(
       [],
