@@ -182,6 +182,10 @@ export const Nomination = z.object({
   /** The province's submission that lists it. */
   provinceSubmission: SubmissionReference.optional(),
   clusterVotes: ClusterVotes.optional(),
+  /** Set once its bloc has chosen it. `meetingId` is set if the bloc decided in a meeting. */
+  blocResult: z
+    .object({ rank: PositiveInt, award: AwardCodeSchema, meetingId: Id.optional() })
+    .optional(),
   sessionId: Id.optional(),
   decisionId: Id.optional(),
   decisionNumber: z.string().optional(),

@@ -1,3 +1,4 @@
+import type { AwardCode } from "../../catalogue/awards.ts";
 import { nationalAllianceId } from "../../catalogue/national-alliance.ts";
 import { getStageRule } from "../../catalogue/stages.ts";
 import type { Nomination } from "../../nominations/nomination.ts";
@@ -44,3 +45,9 @@ export const lacksCluster = ({
   holder,
 }: Pick<Nomination, "current" | "holder" | "route" | "state">): boolean =>
   state === "in-stage" && route[current]?.name === "cluster-vote" && holder?.role === "desk";
+
+/** Returns the award to ask the grantor for. A bloc proposes its lower ranks for a lesser one. */
+export const proposedAward = ({
+  award,
+  blocResult,
+}: Pick<Nomination, "award" | "blocResult">): AwardCode => blocResult?.award ?? award;
