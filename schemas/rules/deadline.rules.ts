@@ -13,6 +13,7 @@ import type { Instant } from "../primitives.ts";
 import { endOfDay } from "../values/dates.ts";
 import type { DeadlineExtension, WaitHistory } from "../values/wait.ts";
 import { dueAfterWorkingDays, workingDayStart } from "../values/working-days.ts";
+import { isProvincial } from "./provincial.rules.ts";
 
 /** A wait for one party. */
 export type Wait = WaitHistory & {
@@ -69,7 +70,16 @@ export const deadlineFacts = (wait: Wait, now: Instant): DeadlineFacts => {
 /** The fields of a nomination that determine its wait. List queries return all of them. */
 export type WaitingNomination = Pick<
   Nomination,
-  "current" | "decisionId" | "due" | "holder" | "route" | "since" | "state" | "wait"
+  | "allianceId"
+  | "award"
+  | "current"
+  | "decisionId"
+  | "due"
+  | "holder"
+  | "route"
+  | "since"
+  | "state"
+  | "wait"
 >;
 
 /**
@@ -86,7 +96,10 @@ export const nominationDeadline = (
 ): DeadlineFacts | undefined => {
   const { state, since, due, wait } = nomination;
   if (due === undefined || state === "draft" || state === "closed") return undefined;
-  return deadlineFacts({ ...wait, party: awaitedParty(nomination), since, due }, now);
+  const facts = deadlineFacts({ ...wait, party: awaitedParty(nomination), since, due }, now);
+  // Nobody stands above a province's reviewer in the province's own season.
+  const isFinal = facts.party === "reviewer" && isProvincial(nomination);
+  return isFinal ? { ...facts, passesOn: undefined } : facts;
 };
 
 const awaitedParty = (nomination: WaitingNomination): WaitParty => {

@@ -1,6 +1,7 @@
 import type { ReportedNomination } from "../nominations/nomination.ts";
 import type { Organisation, PastAward } from "../registry/registry.ts";
 import type { AwardSum, NominationSum } from "../report-sums.ts";
+import { isNationalAward } from "../catalogue/awards.ts";
 
 const countFields = [
   "nominated",
@@ -24,13 +25,13 @@ export const nominationSumDeltas = (
   after: ReportedNomination,
 ): NominationSum[] =>
   mergeSums([
-    toNominationSum(after),
-    ...(before ? [negateSum(toNominationSum(before))] : []),
+    ...aggregateNominations([after]),
+    ...aggregateNominations(before ? [before] : []).map(negateSum),
   ]).filter((sum) => countFields.some((name) => sum[name] !== 0));
 
-/** Aggregates nominations into report totals per season, award and alliance. */
+/** Aggregates the nominations for the Alliance's own awards into totals per season, award and alliance. */
 export const aggregateNominations = (nominated: readonly ReportedNomination[]): NominationSum[] =>
-  mergeSums(nominated.map(toNominationSum));
+  mergeSums(nominated.filter(({ award }) => isNationalAward(award)).map(toNominationSum));
 
 const toNominationSum = (nominated: ReportedNomination): NominationSum => {
   const { seasonId, award, allianceId, ending, standing, ownScore, appraisedScore } = nominated;

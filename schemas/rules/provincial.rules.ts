@@ -1,5 +1,6 @@
 import { type AwardCode, isNationalAward } from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
+import type { Nomination } from "../nominations/nomination.ts";
 import type { Seat } from "../registry/registry.ts";
 
 type Placed = { readonly award: AwardCode; readonly allianceId: string };
@@ -13,3 +14,11 @@ export const dispatchSeat = (nomination: Placed): Seat =>
   isProvincial(nomination)
     ? { role: "reviewer", organisationId: nomination.allianceId }
     : { role: "desk", organisationId: nationalAllianceId };
+
+/** Whether a nomination waits for the submission that sends it to its grantor. */
+export const awaitsDispatch = ({
+  state,
+  route,
+  current,
+}: Pick<Nomination, "current" | "route" | "state">): boolean =>
+  state === "in-stage" && route[current]?.name === "dispatch";

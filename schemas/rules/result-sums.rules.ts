@@ -6,6 +6,7 @@ import { GrantSum, StageSum } from "../report-sums.ts";
 import type { StageRecord } from "../nominations/stage.ts";
 import { toLocalDate } from "../values/dates.ts";
 import { workingDaysBetween } from "../values/working-days.ts";
+import { isNationalAward } from "../catalogue/awards.ts";
 
 /** Returns the half-year that contains a day, such as `2021-H1`. */
 const halfYearOf = (day: LocalDate): string =>
@@ -83,13 +84,13 @@ export const grantSumKey = ({ half, seasonId, award, province }: GrantSum): stri
 
 /**
  * Returns the increment that a stage's first answer makes to the half-year totals; undefined if it
- * is unanswered, withdrawn or lapsed.
+ * is unanswered, withdrawn or lapsed, or the award is not the Alliance's own.
  */
 export const stageSumDelta = (
-  { allianceId }: Pick<Nomination, "allianceId">,
+  { allianceId, award }: Pick<Nomination, "allianceId" | "award">,
   { answer, answeredAt, due, escalations, kind, openedAt, stage }: StageRecord,
 ): StageSum | undefined => {
-  if (!answer || answeredAt === undefined) return undefined;
+  if (!answer || answeredAt === undefined || !isNationalAward(award)) return undefined;
   const { outcome } = answer;
   if (outcome === "withdrawn" || outcome === "lapsed") return undefined;
   const missingSlots =

@@ -258,6 +258,15 @@ export const indexPartitions = {
     return shards[(id.codePointAt(id.length - 1) ?? 0) % shards.length] ?? "NOMINATIONS";
   },
   dueOf: (
-    partition: "SESSIONS" | "DECISIONS" | "SEATS" | "UNITS" | "MAILS" | "HEADS" | "STALLS" | "NEWS",
+    partition:
+      | "SESSIONS"
+      | "DECISIONS"
+      | "SEATS"
+      | "UNITS"
+      | "MAILS"
+      | "HEADS"
+      | "STALLS"
+      | "NEWS"
+      | "PROVINCIAL-NOMINATIONS",
   ) => partition,
 } as const;

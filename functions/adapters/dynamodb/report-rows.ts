@@ -3,16 +3,19 @@ import {
   lacksSubmission,
   UnsubmittedNomination,
 } from "../../../schemas/submissions/unsubmitted.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { indexPartitions, keys } from "./keys.ts";
 import { buildNameIndexKeys } from "./nominations/name-index.ts";
 import { buildNominationSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
 
 /**
- * Returns the index keys for searching a nominee by name, or none once the nomination has ended.
+ * Returns the index keys for the desk's search by name: none for an ended or provincial nomination.
  */
-export const buildNomineeNameKeys = ({ id, nominee, ending }: ReportedNomination) =>
-  ending === undefined ? buildNameIndexKeys("NOMINEES", { id, name: nominee.name }) : {};
+export const buildNomineeNameKeys = (entry: ReportedNomination) =>
+  entry.ending === undefined && !isProvincial(entry)
+    ? buildNameIndexKeys("NOMINEES", { id: entry.id, name: entry.nominee.name })
+    : {};
 
 /**
  * Returns what a report row holds while its nomination awaits the province's submission. The

@@ -1,4 +1,4 @@
-import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import type { Awardee } from "../../../schemas/decision.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
@@ -116,8 +116,8 @@ async function saveHeldDecision(
 type ChosenNomination = { readonly nomination: Nomination; readonly awardee: Awardee };
 
 /**
- * Groups the council's chosen nominations by award, omitting those closed since. Empty for a
- * cluster session, whose choices go on to appraisal instead.
+ * Groups the council's chosen nominations by award, omitting those closed since and those that
+ * the State decides. Empty for a cluster session, whose choices go on to appraisal instead.
  */
 const groupChosenByAward = (
   session: Session,
@@ -130,6 +130,7 @@ const groupChosenByAward = (
     if (outcome !== "chosen" || !candidate || !nomination) return [];
     if (nomination.state === "closed" || nomination.sessionId !== session.id) return [];
     const { organisationName, province, award } = candidate;
+    if (!isNationalAward(award)) return [];
     const { nominee, merit } = nomination;
     const awardee = {
       nominationId,

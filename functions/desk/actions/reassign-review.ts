@@ -12,6 +12,7 @@ import type { SeatHolder } from "../../ports/registry.ts";
 import { applyReassignment } from "../../nominations/routing/reassignment.rules.ts";
 import type { SeatChoice } from "./reassign.rules.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { sendDigestToHolders, type DailyDigestDeps } from "../../work/digest/send-digest.ts";
 
 /**
@@ -44,7 +45,7 @@ export async function reassignReview(
 /**
  * Loads the seats that can take over a nomination's review: reviewer and desk seats with a current
  * holder who is not recused. Excludes the present seat and the organisations of the nominator and
- * the nominee.
+ * the nominee. A provincial dossier never goes to another province.
  */
 export async function loadReassignmentChoices(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
@@ -63,8 +64,11 @@ export async function loadReassignmentChoices(
     ),
   ]);
   const excludedIds = [ownerId, nominee.organisationId];
+  const mayRead = ({ role, organisationId }: PersonRole) =>
+    !isProvincial(nomination) || role === "desk" || organisationId === nomination.allianceId;
   const holders = reviewers.filter(
-    ({ person, role }) => !excludedIds.includes(role.organisationId) && !isRecused(person),
+    ({ person, role }) =>
+      mayRead(role) && !excludedIds.includes(role.organisationId) && !isRecused(person),
   );
   const names = new Map(organisations.map(({ id, name }) => [id, name]));
   const choices = new Map<string, SeatChoice>();

@@ -1,6 +1,7 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 
 /** Returns the key by which waiting nominations are grouped. */
@@ -38,7 +39,7 @@ export const addToWaitingCounts = (
 const toWaitingGroup = (nomination: Nomination): Omit<WaitingCount, "count"> | undefined => {
   const { seasonId, allianceId, holder, route, current, state, since, due } = nomination;
   const stage = route[current]?.name;
-  if (!holder || !stage) return undefined;
+  if (!holder || !stage || isProvincial(nomination)) return undefined;
   const isReturned = state === "returned";
   return {
     seasonId,

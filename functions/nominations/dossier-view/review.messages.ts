@@ -24,6 +24,8 @@ export const reviewMessages = defineMessages({
     answer: "Ý kiến của ông/bà",
     answerLegend: "Chọn một ý kiến",
     send: "Gửi ý kiến",
+    atDispatch:
+      "Hồ sơ đã qua các bước xét và chờ được trình. Để trình, hãy đưa hồ sơ vào một tờ trình.",
     approve: {
       title: "Đồng ý",
       then: (next: string | undefined) =>
@@ -120,6 +122,8 @@ export const reviewMessages = defineMessages({
     answer: "Your answer",
     answerLegend: "Choose one answer",
     send: "Send the answer",
+    atDispatch:
+      "The dossier has passed its stages and waits to be sent. To send it, list it in a submission.",
     approve: {
       title: "Approve",
       then: (next: string | undefined) =>

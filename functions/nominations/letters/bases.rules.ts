@@ -64,6 +64,12 @@ export const standardLegalBases = (
     citationRoles.filter((role) => role !== "charter"),
   );
 
+/** Builds the lines that cite only the State's texts. A province's own awards rest on no others. */
+export const stateLegalBases = (
+  day: LocalDate,
+  register: LegalRegister = catalogueRegister,
+): string[] => citeTextsInForce(register, day, ["law", "amending-law", "decree", "guidance"]);
+
 /** Builds the legal basis lines for manually entered regulations that `cited` does not name. */
 export const manualLegalBases = (
   regulations: readonly VoteRegulation[] = [],

@@ -30,6 +30,7 @@ export const letterMessages = {
     kind: "TỜ TRÌNH",
     subject: (grant: string) => `Về việc đề nghị ${grant}`,
     national: "Liên minh Hợp tác xã Việt Nam",
+    committee: (province: string) => `Chủ tịch Ủy ban nhân dân ${province}`,
     opening: (owner: string, to: string, grant: string, nominee: string) =>
       `${owner} kính trình ${to} xem xét, đề nghị ${grant} cho ${nominee}, cụ thể như sau:`,
     nominee: "1. Đối tượng đề nghị",

@@ -8,9 +8,10 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, formatOfficialDateTime } from "../../../schemas/values/dates.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
-import { standardLegalBases } from "./bases.rules.ts";
+import { standardLegalBases, stateLegalBases } from "./bases.rules.ts";
 import { letterMessages } from "./letter.messages.ts";
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 
 /** The data from which a cooperative's submission letter and achievement report are built. */
 export type SubmissionDocumentInput = {
@@ -56,7 +57,7 @@ export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDoc
   const { nomination, season, owner, alliance, day } = facts;
   const { award, nominee } = nomination;
   const form = submissionLetterTemplates[owner.kind];
-  const to = owner.id === nomination.allianceId ? messages.national : alliance;
+  const to = owner.id === nomination.allianceId ? nameSuperior(nomination) : alliance;
   const grant = formatGrantPhrase({ award, year: season.year, day }, season.kind);
   const attachments = getAward(award).required.filter((slot) => slot !== "submission-letter");
   return {
@@ -66,7 +67,7 @@ export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDoc
     kind: messages.kind,
     subject: messages.subject(grant),
     address: letterMessages.address(to),
-    bases: standardLegalBases(day, facts.register),
+    bases: (isProvincial(nomination) ? stateLegalBases : standardLegalBases)(day, facts.register),
     parts: [
       { paragraphs: [messages.opening(owner.name, to, grant, nominee.name)] },
       { heading: messages.nominee, paragraphs: [formatNomineeLine(facts)] },
@@ -84,6 +85,10 @@ export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDoc
     code: form.code,
   };
 };
+
+/** Names the body to which an alliance submits its own nomination. */
+const nameSuperior = (nomination: Nomination): string =>
+  isProvincial(nomination) ? messages.committee(nomination.province) : messages.national;
 
 /** Returns the main achievements only; the rest are in the attached report. */
 const meritLines = ({ achievements, report }: Nomination): string[] => {

@@ -44,7 +44,8 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
   const { answer, answeredAt, stage } = returned;
   if (answer?.outcome !== "returned" || answeredAt === undefined) return undefined;
   const reviewStage = isProvincial(nomination) ? "province-review" : "appraisal";
-  const form = returnNoticeTemplates[stage === "dispatch" ? reviewStage : stage];
+  const issuingStage = stage === "dispatch" ? reviewStage : stage;
+  const form = returnNoticeTemplates[issuingStage];
   const grant = formatGrantPhrase({ award: nomination.award, year: season.year }, season.kind);
   const due = toLocalDate(dueAfterWorkingDays(facts.revision.openedAt, revisionWorkingDays));
   const submittedOn = formatOfficialDate(toLocalDate(reviewedVersion.submittedAt));
@@ -68,7 +69,7 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
             submittedOn,
             grant,
             reviewedVersion.nomineeName,
-            getStageRule(stage).title.vi,
+            getStageRule(issuingStage).title.vi,
           ),
         ],
         table: { columns: [...messages.columns], rows: answer.reasons.map(reasonRow) },

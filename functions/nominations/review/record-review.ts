@@ -12,7 +12,8 @@ import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
 /**
  * Records a reviewer's answer and resumes the workflow. Returns false if a different answer was
- * recorded first, the link is outdated, or an approval meets a frozen nomination.
+ * recorded first, the link is outdated, or an approval meets a frozen nomination or one that only
+ * a submission advances.
  */
 export const recordReview = async (
   deps: Pick<Deps, "clock" | "executions" | "nominations">,
@@ -20,6 +21,7 @@ export const recordReview = async (
   review: ReviewAnswer,
 ): Promise<boolean> => {
   const { link, stage } = context;
+  if (stage.stage === "dispatch" && review.answer === "approve") return false;
   try {
     const result = await recordAnswerAndResume(deps, {
       nominationId: link.subjectId,

@@ -20,7 +20,8 @@ type Props = {
  */
 export const ReviewAnswers = (props: Props) => {
   const { pageContext, content, form } = props;
-  const { approve, returnDossier, reject, frozen, send } = reviewMessages[pageContext.language];
+  const { approve, returnDossier, reject, frozen, send, atDispatch } =
+    reviewMessages[pageContext.language];
   const { nomination, ownerName } = content;
   const score = form.input.get("score") ?? "";
   const more = {
@@ -45,6 +46,7 @@ export const ReviewAnswers = (props: Props) => {
   };
   return (
     <Form form={form} draftChoices>
+      {content.stage.stage === "dispatch" && <p>{atDispatch}</p>}
       {isFrozen(nomination) && <p>{frozen.noAct}</p>}
       {isFrozen(nomination) && score !== "" && <p>{frozen.score(score)}</p>}
       <FormField

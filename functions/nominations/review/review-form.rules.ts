@@ -28,6 +28,9 @@ type Reviewed = {
 type FormValues = Readonly<Record<string, unknown>>;
 
 const answers = ["approve", "return", "reject"] as const;
+/** Only sending a submission advances a dossier from `dispatch`. */
+const offeredAnswers = (stage: StageName) =>
+  answers.filter((answer) => stage !== "dispatch" || answer !== "approve");
 /** Reasons are printed on the notice to the unit. */
 const reasonLimits = { maxChars: 2000, printed: true } as const;
 
@@ -90,7 +93,7 @@ const reviewForm = (language: Language, reviewed: Reviewed) => {
     answer: field.choice({
       label: answerLegend,
       error: errors.choose,
-      options: answers.map((value) => ({ value, label: titles[value] })),
+      options: offeredAnswers(reviewed.stage).map((value) => ({ value, label: titles[value] })),
     }),
     ...onlyFor("approve", approvalFields(language, reviewed)),
     ...onlyFor("return", returnFields(language, reviewed)),

@@ -144,7 +144,10 @@ const selectPendingReviews = (
 ): ReviewContext[] => {
   const openStages = new Map(
     stages.flatMap((stage) =>
-      stage.kind !== "review" || stage.answer || stage.recused?.includes(link.personId)
+      stage.kind !== "review" ||
+      stage.stage === "dispatch" ||
+      stage.answer ||
+      stage.recused?.includes(link.personId)
         ? []
         : [[stage.nominationId, stage] as const],
     ),

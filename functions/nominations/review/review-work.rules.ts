@@ -1,6 +1,7 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { aboutStage, administratorTakesOver } from "../dossier/dossier-work.rules.ts";
 
 export function reviewWork(
@@ -8,13 +9,15 @@ export function reviewWork(
   now: Instant,
 ): Obligation<"review" | "takeOver">[] {
   if (stage?.kind !== "review" || stage.answer || nomination.state !== "in-stage") return [];
+  if (stage.stage === "dispatch") return [];
+  const staysInProvince = isProvincial(nomination) && stage.holder.role === "reviewer";
   return [
     {
       ...aboutStage(nomination, now),
       kind: "review",
       responsible: [stage.holder],
       // A silent province's review is reassigned, which makes the desk responsible.
-      takesOver: [administratorTakesOver(nomination)],
+      takesOver: staysInProvince ? undefined : [administratorTakesOver(nomination)],
       mayAct: ({ person }) => !stage.recused?.includes(person.id),
     },
   ];

@@ -1,16 +1,18 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
+import { awaitsDispatch } from "../../../schemas/rules/provincial.rules.ts";
 import type { SessionScope } from "../waiting/waiting.rules.ts";
 
+type Progress = Pick<Nomination, "current" | "route" | "state">;
+
 /**
- * Checks whether the desk may reassign the current stage. Only reviews qualify; a vote belongs to
- * its members.
+ * Checks whether the desk may reassign the current stage. A vote belongs to its members, and a
+ * submission to the body that signs it.
  */
-export const canReassignStage = ({
-  state,
-  route,
-  current,
-}: Pick<Nomination, "current" | "route" | "state">): boolean => {
+export const canReassignStage = (nomination: Progress): boolean =>
+  isInReview(nomination) && !awaitsDispatch(nomination);
+
+export const isInReview = ({ state, route, current }: Progress): boolean => {
   const stage = route[current];
   return state === "in-stage" && stage !== undefined && getStageRule(stage.name).kind === "review";
 };

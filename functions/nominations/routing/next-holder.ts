@@ -3,7 +3,7 @@ import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { toLocalDate, endOfDay } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
@@ -30,9 +30,23 @@ export async function determineNextHolder(
     ...(returningSeat
       ? { holder: returningSeat }
       : await findDefaultHolder(deps, nomination, stage)),
-    due: dueAfterWorkingDays(deps.clock.now(), getStageRule(stage).workingDays),
+    due: dueAfterWorkingDays(
+      await findClockStart(deps, nomination, stage),
+      getStageRule(stage).workingDays,
+    ),
   };
 }
+
+/** One submission lists a season's nominees, so it is not late while the season is still open. */
+const findClockStart = async (
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  { seasonId }: Nomination,
+  stage: StageName,
+): Promise<Instant> => {
+  const now = clock.now();
+  const season = stage === "dispatch" ? await registry.findSeason(seasonId) : undefined;
+  return season && endOfDay(season.closes) > now ? endOfDay(season.closes) : now;
+};
 
 /**
  * Finds the seat that returned the dossier, which sees it again even if it got the review by

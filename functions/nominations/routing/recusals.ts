@@ -14,6 +14,8 @@ export async function loadRecusalCheck(
   nomination: Nomination,
   stage: StageName,
 ): Promise<(person: Person) => boolean> {
+  // Sending a dossier on judges nothing, and its sender has usually appraised it.
+  if (stage === "dispatch") return () => false;
   const [events, ...seats] = await Promise.all([
     nominations.listEvents(nomination.id),
     ...conflictedOrganisationIds(nomination, stage).map(registry.listSeatsByOrganisation),

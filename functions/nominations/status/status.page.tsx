@@ -12,9 +12,11 @@ import {
   formatDecisionNumber,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { awaitsDispatch } from "../../../schemas/rules/provincial.rules.ts";
 import { amendmentMessages, nominationMessages } from "../dossier/nomination.messages.ts";
 import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
 import { Fold } from "../../platform/components/fold.tsx";
+import { DispatchActions } from "./dispatch.page.tsx";
 
 /** Renders a nomination's status: its state, holder, due date and next stage. */
 export const StatusSummary = (view: NominationView) => {
@@ -33,10 +35,10 @@ export const StatusSummary = (view: NominationView) => {
 const Draft = ({ pageContext: { language }, season, is, hasMissedSeason }: NominationView) => {
   const messages = nominationMessages[language];
   if (hasMissedSeason) {
-    const { title, next } = missedSeasonMessages[language];
+    const { title, next, nextInProvince } = missedSeasonMessages[language];
     return (
       <Notice kind="warning" title={title(formatLongDate(season.closes, language))}>
-        <p>{next}</p>
+        <p>{season.allianceId === undefined ? next : nextInProvince}</p>
       </Notice>
     );
   }
@@ -125,8 +127,12 @@ const InStage = (view: NominationView) => {
           )}
         </Notice>
       )}
-      {is.reviewer && !is.owner && nomination.holder?.role === "reviewer" && (
-        <p>{messages.reviewByMail}</p>
+      {awaitsDispatch(nomination) ? (
+        <DispatchActions {...view} />
+      ) : (
+        is.reviewer &&
+        !is.owner &&
+        nomination.holder?.role === "reviewer" && <p>{messages.reviewByMail}</p>
       )}
     </>
   );

@@ -129,7 +129,7 @@ export const buildProgressTrack = (
     return submitted ? "done" : "stopped";
   };
   const stageState = (index: number): TrackStep["state"] => {
-    if (ending === "decided") return "done";
+    if (ending === "decided" || ending === "proposed") return "done";
     if (!submitted) return "todo";
     if (index < current) return "done";
     if (index > current) return "todo";

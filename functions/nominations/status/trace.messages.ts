@@ -26,7 +26,9 @@ export const traceMessages = defineMessages({
     fallbacks: { desk: "Ban Tổ chức cán bộ", administrator: "Người quản trị" },
     revision: "Đơn vị bổ sung hồ sơ",
     seeSession: "Xem phiên bỏ phiếu",
+    dispatch: { send: "Lập tờ trình", reconsider: "Trả lại hoặc không đồng ý" },
     waitsFor: {
+      dispatch: "Chờ trình cấp có thẩm quyền",
       hold: "Chờ hết tạm dừng",
       revision: "Chờ đơn vị bổ sung và nộp lại",
       review: "Chờ ý kiến thẩm định",
@@ -78,7 +80,9 @@ export const traceMessages = defineMessages({
     fallbacks: { desk: "The appraisal desk", administrator: "An administrator" },
     revision: "The unit completes the dossier",
     seeSession: "See the session",
+    dispatch: { send: "Prepare the submission", reconsider: "Return or reject" },
     waitsFor: {
+      dispatch: "Waiting to be submitted to the grantor",
       hold: "Waiting for the hold to end",
       revision: "Waiting for the unit to resubmit",
       review: "Waiting for the review",

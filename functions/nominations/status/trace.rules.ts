@@ -47,6 +47,7 @@ export const describeWait = (
   const stage = route[current];
   if (isFrozen(nomination)) return waitsFor.hold;
   if (state === "returned" || !stage) return waitsFor.revision;
+  if (stage.name === "dispatch") return waitsFor.dispatch;
   if (session)
     return session.state === "open"
       ? waitsFor.ballots(formatDateTime(session.closesAt, language))

@@ -1,5 +1,7 @@
 import { copyLink, maxOpenedLinksPerHour } from "../../../schemas/auth/link.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { awaitsDispatch } from "../../../schemas/rules/provincial.rules.ts";
+import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { submittedListId } from "../../nominations/dossier/people-list.rules.ts";
 import { buildReviewPath } from "../../nominations/waiting/waiting.rules.ts";
@@ -10,6 +12,9 @@ import { buildReviewerLink } from "../digest/digest.mails.ts";
 import { workDependencies } from "../records/work-deps.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";
 import { homeSaying } from "./said.rules.ts";
+import { aboutStage } from "../../nominations/dossier/dossier-work.rules.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { type TaskRow, toTask } from "../task.rules.ts";
 
 const dependencies = [
   ...workDependencies,
@@ -26,19 +31,37 @@ export async function openTask(
   deps: DepsFrom<typeof dependencies>,
   { viewer, form }: Pick<SignedInRequest, "form" | "viewer">,
 ): Promise<Reply> {
-  const row = await findLinkedRow(deps, viewer, form);
-  if (!row || row.needsEmail) return seeOther(homeSaying("gone"));
   const { person } = viewer;
+  const row =
+    form.get("task") === "reconsider"
+      ? await findDispatchReview(deps, viewer, form.get("subject"))
+      : await findLinkedRow(deps, viewer, form);
+  if (!row || row.needsEmail) return seeOther(homeSaying("gone"));
   if (!(await deps.webSessions.tryConsumeRateLimit(`open ${person.id}`, maxOpenedLinksPerHour)))
     return seeOther(homeSaying("tooOften"));
   if (row.kind === "review" && row.nomination) {
     const link = buildReviewerLink(person, row.tasks, deps.clock.now());
-    const path = submittedListId(row.nomination) ?? buildReviewPath(row.nomination);
+    const listId = awaitsDispatch(row.nomination) ? undefined : submittedListId(row.nomination);
+    const path = listId ?? buildReviewPath(row.nomination);
     if (link) return seeOther(`${routes.reviewList(await deps.issueLink(link))}/${path}`);
   }
   const [link] = await loadOwnLinks(deps, viewer, row);
   if (!link) return seeOther(homeSaying("gone"));
   return seeOther(`/${link.purpose}/${await deps.issueLink(copyLink(link))}`);
+}
+
+/** The holder of a dossier that awaits its submission may still return or refuse it. */
+async function findDispatchReview(
+  { clock, nominations }: DepsFrom<typeof dependencies>,
+  viewer: Viewer,
+  subject: string | null,
+): Promise<TaskRow | undefined> {
+  const id = Id.safeParse(subject);
+  const nomination = id.success ? await nominations.find(id.data) : undefined;
+  if (!nomination?.holder || !awaitsDispatch(nomination)) return undefined;
+  const review = { ...aboutStage(nomination, clock.now()), responsible: [nomination.holder] };
+  const task = toTask({ ...review, kind: "review" }, viewer, clock.now());
+  return task && { ...task, tasks: [task] };
 }
 
 export const handler = page({

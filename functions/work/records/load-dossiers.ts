@@ -6,7 +6,7 @@ import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { DossierRecord, VoteConditions } from "../../../schemas/work/work-records.ts";
-import { canReassignStage, votingScopes } from "../../nominations/routing/desk-actions.rules.ts";
+import { isInReview, votingScopes } from "../../nominations/routing/desk-actions.rules.ts";
 import { isCoveredBySession, type SessionScope } from "../../nominations/waiting/waiting.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 
@@ -66,7 +66,7 @@ export async function loadDossiers<Item extends ListedNomination>(
 
 /** A review or a revision stays indexed under its holder for a moment after it is answered. */
 const waitsForAnswer = (nomination: ListedNomination): boolean =>
-  nomination.state === "returned" || canReassignStage(nomination);
+  nomination.state === "returned" || isInReview(nomination);
 
 const findById = <Item extends { readonly id: string }>(
   items: readonly Item[] | undefined,

@@ -6,6 +6,7 @@ import { isWorkingHour } from "../../../schemas/values/working-days.ts";
 import { Escalation } from "../../../schemas/work/escalation.ts";
 import { type Party, seatKey } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords, WorkRecordType } from "../../../schemas/work/work-records.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import { loadAsked } from "../load-asked.ts";
@@ -89,7 +90,7 @@ function noteWork(
       if (at > (news.get(key)?.at ?? "")) news.set(key, { party, at });
     }
   }
-  const isListed = isLateApart(work, now);
+  const isListed = isLateApart(work, now) && !(work.nomination && isProvincial(work.nomination));
   const role = work.escalatedTo ?? findResponsibleSeat(work)?.role;
   // The desk's stages are in its own queues.
   const to =

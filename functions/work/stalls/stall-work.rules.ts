@@ -3,6 +3,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import type { StallKind } from "../../../schemas/nominations/stage.ts";
 import { administratorSeat, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { aboutNomination } from "../../nominations/dossier/dossier-work.rules.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
@@ -46,6 +47,7 @@ export function stallWork(
     const mayAct = (viewer: Viewer) => !findViewerSeat(viewer, ["desk"]);
     return [{ ...administrators, stalledSince: stall.since, mayAct }];
   }
+  if (isProvincial(nomination)) return [];
   if (!stage || !isLate(stage, now) || stage.deadline?.party === "desk") return [];
   if (isWithinGrace(nomination.wait?.remindedAt?.at(-1), now)) return [];
   return [

@@ -9,6 +9,7 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import { deskSeat } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { findDrafter } from "../../decisions/draft/drafting-work.rules.ts";
 import { findUnansweredQuestions } from "../../nominations/consultation/offices.rules.ts";
 import { currentStageName } from "../../nominations/dossier/dossier-work.rules.ts";
@@ -111,7 +112,8 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   const { since } = nomination;
   if (recorded?.kind === "adrift") return recorded;
   if (!work || work.blockedBy === "hold") return undefined;
-  if (work.kind === "cluster") return buildStall(nomination, "no-cluster", since);
+  if (work.kind === "cluster" && !isProvincial(nomination))
+    return buildStall(nomination, "no-cluster", since);
   // Whoever wrote a dossier for a unit can act without the unit's officers.
   if (holders.length === 0 && work.responsible.length === 1)
     return buildStall(nomination, "vacant", since);
@@ -122,7 +124,8 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
     const names = unreached.map(({ name }) => name);
     return buildStall(nomination, "unreached", first.since, { names, personId: first.personId });
   }
-  return isPaused(work) ? undefined : detectInactivity(wait, work, now);
+  // The desk repairs what obstructs a province's own season, and does not chase it.
+  return isPaused(work) || isProvincial(nomination) ? undefined : detectInactivity(wait, work, now);
 }
 
 /** Detects the stalls in which the holder could act but has not. */

@@ -11,6 +11,7 @@ import { chainEvents } from "../../../../schemas/values/audit-chain.ts";
 import { awaitsVote } from "../../../../schemas/rules/registry/cluster.rules.ts";
 import { hashNominationRecords } from "../../../../schemas/rules/record-hashes.rules.ts";
 import { QueuedReview } from "../../../../schemas/work/queued-review.ts";
+import { awaitsDispatch, isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
 import type { NominationStore } from "../../../ports/nominations.ts";
 import {
   awaitedSeat,
@@ -39,19 +40,25 @@ const pageSize = 50;
 
 /**
  * Builds a nomination's index keys: always by owner, and by holder, stage queue and due date while
- * it is open.
+ * it is open. One that awaits its submission is in nobody's queue of reviews.
  */
 export const buildIndexKeys = (nomination: Nomination) => ({
   placePK: indexPartitions.placeOfOwner(nomination.ownerId),
   placeSK: `${nomination.createdAt}#${nomination.id}`,
   ...(nomination.state !== "closed" &&
-    nomination.holder && {
+    nomination.holder &&
+    !awaitsDispatch(nomination) && {
       holderPK: indexPartitions.holderOfSeat(
         awaitedSeat(nomination, nomination.holder),
         awaitsVote(nomination),
       ),
       holderSK: buildQueueSortKey(nomination, nomination.holder),
-      duePK: indexPartitions.dueOfNomination(nomination.id),
+    }),
+  ...(nomination.state !== "closed" &&
+    nomination.holder && {
+      duePK: isProvincial(nomination)
+        ? indexPartitions.dueOf("PROVINCIAL-NOMINATIONS")
+        : indexPartitions.dueOfNomination(nomination.id),
       dueSK: buildDueSortKey(nomination),
     }),
   ...(nomination.state === "draft" && {

@@ -22,6 +22,12 @@ const scanLimit = 130;
 /** A search by name also loads its matches from the name index, so it scans less. */
 const nameScanLimit = 70;
 
+/** The desk lists only national nominations. The sweep also keeps the provinces' own moving. */
+const sweptPartitions = [
+  ...indexPartitions.dueOfNominations(),
+  indexPartitions.dueOf("PROVINCIAL-NOMINATIONS"),
+];
+
 /** The position at which the sweep resumes; empty for the start of the list. */
 const SweepPositionRow = z.object({ place: z.string() });
 
@@ -77,7 +83,12 @@ export const createOpenNominationMethods = (
       place: "",
     };
     for (;;) {
-      const part = await listOpenAfter(table, { schema: Nomination }, position, sweepBatchSize);
+      const part = await listOpenAfter(
+        table,
+        { schema: Nomination, partitions: sweptPartitions },
+        position,
+        sweepBatchSize,
+      );
       const isLast = part.next === undefined;
       const shouldStop = await processBatch(part.items, { isFirst: position === "", isLast });
       position = part.next ?? "";
@@ -107,9 +118,11 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
   table: WorkTable,
   {
     schema,
+    partitions = indexPartitions.dueOfNominations(),
     ...queryOptions
   }: Pick<Parameters<WorkTable["query"]>[1], "hasAttribute" | "limit" | "projection"> & {
     readonly schema: Schema;
+    readonly partitions?: readonly string[];
   },
   position: string,
   limit: number,
@@ -117,7 +130,7 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
 ): Promise<Page<z.output<Schema>>> => {
   const id = Id.safeParse(position.split("#")[1]);
   const shardPages = await Promise.all(
-    indexPartitions.dueOfNominations().map((partition) =>
+    partitions.map((partition) =>
       table.query(schema, {
         index: "byDue",
         partition,

@@ -1,0 +1,43 @@
+import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { awaitsDispatch } from "../../../schemas/rules/provincial.rules.ts";
+import { IllegalMove } from "../../platform/pure/errors.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { recordAnswerAndResume } from "./answer-stage.ts";
+
+type Dispatch = {
+  readonly nomination: Pick<Nomination, "id" | "visit">;
+  readonly actor: Actor;
+  readonly facts: NewEvent["facts"];
+  /** Adds the submission to the nomination in the same write. */
+  readonly updateNomination: (nomination: Nomination) => Nomination;
+};
+
+/**
+ * Records that a submission has sent a nomination to its grantor, so that it ends as `proposed`.
+ * Idempotent. Returns false if it was returned, refused, withdrawn or frozen in the meantime.
+ */
+export async function completeDispatch(
+  deps: Pick<Deps, "clock" | "executions" | "nominations">,
+  { nomination: { id, visit }, actor, facts, updateNomination }: Dispatch,
+): Promise<boolean> {
+  try {
+    const { stage } = await recordAnswerAndResume(deps, {
+      nominationId: id,
+      visit,
+      outcome: { outcome: "advanced" },
+      actor,
+      event: { kind: "submission-issued", facts: { stage: "dispatch", ...facts } },
+      updateNomination: (current) => {
+        if (!awaitsDispatch(current) || isFrozen(current))
+          throw new IllegalMove(`Nomination ${id} does not await its submission`);
+        return updateNomination(current);
+      },
+    });
+    return stage.stage === "dispatch" && stage.answer?.outcome === "advanced";
+  } catch (error) {
+    if (!(error instanceof IllegalMove)) throw error;
+    return false;
+  }
+}
