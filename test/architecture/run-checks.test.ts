@@ -31,6 +31,10 @@ it("runs everything after a check failed, and prints only that check's output", 
   expect(status).toBe(1);
 });
 
+it("runs the suites that --mode names instead of the quick one", () => {
+  expect(runInProject("echo chatter", 0, "--mode=all").stdout).toContain("vitest --mode=all\n");
+});
+
 it("runs a named file from either suite, and fails if it does", () => {
   const { status, stdout, stderr } = runInProject("echo chatter", 1, "test/a.test.ts");
   expect(stdout).toContain("vitest test/a.test.ts\n");

@@ -5,6 +5,32 @@ import { findChromium } from "./find-chromium.ts";
 
 const home = join(import.meta.dirname, "../../node_modules/.cache/chromium");
 
+const disabledFeatures = [
+  // A full Chromium renders its address bar's popups for each window, at a second of CPU time.
+  "WebUIOmniboxPopup",
+  "WebUIOmniboxAimPopup",
+  "WebUIOmniboxFullPopup",
+  "PreloadTopChromeWebUI",
+  // These set up a frame or a process in advance for every page load.
+  "RenderDocument",
+  "SpareRendererForSitePerProcess",
+  // Playwright's own list (`chromiumSwitches`), which a second `--disable-features` replaces.
+  "AimEnabled",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+  "TcpPortRandomizationWin",
+  "ThirdPartyStoragePartitioning",
+];
+
 /**
  * Launches the local Chromium with only PATH inherited, so that pages render the same for every
  * user.
@@ -18,6 +44,9 @@ export const launchBrowser = async (): Promise<Browser> => {
     executablePath,
     args: [
       "--disable-gpu",
+      `--disable-features=${disabledFeatures.join(",")}`,
+      // Each page loads axe afresh, and is left before optimising it would pay off.
+      "--js-flags=--max-opt=1 --min-semi-space-size=32",
       "--font-render-hinting=none",
       // A full Chromium contacts its vendor's hosts at every start; the tests need only loopback.
       "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",

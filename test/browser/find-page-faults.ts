@@ -7,36 +7,47 @@ import * as z from "zod";
 const read = (path: string) => readFileSync(path, "utf8");
 const axe = read(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
 const checksScript = read(join(import.meta.dirname, "page-checks.js"));
-const Faults = z.array(z.string());
-
-/** Colours do not depend on width, so dark mode is checked at one width and for contrast only. */
-const viewports = [
-  { width: 320, rules: {} },
-  { width: 360, rules: { light: "", dark: "'color-contrast'" } },
-  { width: 1280, rules: { light: "" } },
-] as const;
-const schemes = ["light", "dark"] as const;
+const Strings = z.array(z.string());
 
 /**
- * Returns the accessibility, layout and `<head>` faults of an open page, at each width and colour
- * scheme.
+ * Returns the accessibility, layout and `<head>` faults of an open page.
+ *
+ * Every page gets the layout check at three widths, and all of axe on a phone. What changes in dark
+ * mode and in a wide window follows from the stylesheet and the kinds of elements. Those two runs
+ * of axe are therefore left out if every kind is in `checkedMarkup`, to which a faultless page adds
+ * its own.
  */
-export const findPageFaults = async (page: Page): Promise<readonly string[]> => {
+export async function findPageFaults(
+  page: Page,
+  checkedMarkup = new Set<string>(),
+): Promise<readonly string[]> {
   // The content security policy does not apply to scripts evaluated through the debugger.
   await page.evaluate(axe + checksScript);
-  const found = async (by: string, given = "") =>
-    Faults.parse(await page.evaluate(`${by}(${given})`));
-  const faults = await found("headFaults");
-  for (const { width, rules } of viewports) {
-    const of: Partial<Record<(typeof schemes)[number], string>> = rules;
+  const call = async (expression: string) => Strings.parse(await page.evaluate(expression));
+  const faults = await call("headFaults()");
+  const checkLayout = async (width: number) => {
     await page.setViewportSize({ width, height: 800 });
-    faults.push(...(await found("layoutFaults")).map((fault) => `${width} px: ${fault}`));
-    for (const colorScheme of schemes) {
-      if (of[colorScheme] === undefined) continue;
-      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-      const seen = await found("axeFaults", of[colorScheme]);
-      faults.push(...seen.map((fault) => `${width} px, ${colorScheme}: ${fault}`));
-    }
-  }
+    faults.push(...(await call("layoutFaults()")).map((fault) => `${width} px: ${fault}`));
+  };
+  const runAxe = async (colorScheme: "light" | "dark") => {
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    const found = await call(
+      colorScheme === "dark" ? "axeFaults('color-contrast')" : "axeFaults()",
+    );
+    const width = page.viewportSize()?.width ?? 0;
+    faults.push(...found.map((fault) => `${width} px, ${colorScheme}: ${fault}`));
+  };
+  const markup = await call("markupKinds()");
+  const hasNewMarkup = markup.some((kind) => !checkedMarkup.has(kind));
+
+  await checkLayout(320);
+  await checkLayout(360);
+  await runAxe("light");
+  // Colours do not depend on width, so dark mode is checked at one width.
+  if (hasNewMarkup) await runAxe("dark");
+  await checkLayout(1280);
+  if (hasNewMarkup) await runAxe("light");
+
+  if (faults.length === 0) for (const kind of markup) checkedMarkup.add(kind);
   return faults;
-};
+}

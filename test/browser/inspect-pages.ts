@@ -1,4 +1,4 @@
-import type { Browser, Page } from "playwright-core";
+import type { Browser, CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { openBrowserPage, phoneViewport } from "./open-browser-page.ts";
@@ -43,21 +43,29 @@ export const inspectPages = (group: PageGroup) => {
   // One tab serves every page, because a new browser context starts a process and compiles axe again.
   let browser: Browser;
   let page: Page;
+  let devTools: CDPSession;
+  const checkedMarkup = new Set<string>();
   beforeAll(async () => {
     browser = await launchBrowser();
     ({ page } = await openBrowserPage(browser, stage.url));
+    devTools = await page.context().newCDPSession(page);
   });
   afterAll(() => browser.close());
 
   describe(`every ${group} page, narrow and wide, in light and dark mode`, () => {
     it.each(pages)("$name has no accessibility, layout or console faults", async (productPage) => {
-      await forgetVisitor(page);
+      await devTools.send("Storage.clearDataForOrigin", {
+        origin: stage.url,
+        storageTypes: "local_storage",
+      });
+      await page.context().clearCookies();
+      await page.setViewportSize(phoneViewport);
       if (productPage.as !== undefined) await signInAs(page.context(), stage.url, productPage.as);
       using watched = watchPage(page);
       const { consoleErrors, requestedUrls } = watched;
       await page.goto(productPage.path);
       await productPage.act?.(page);
-      expect(await findPageFaults(page)).toEqual([]);
+      expect(await findPageFaults(page, checkedMarkup)).toEqual([]);
       expect(consoleErrors).toEqual([]);
       const origins = new Set(requestedUrls.map((url) => new URL(url).origin));
       const own = [stage.url, stage.store];
@@ -65,11 +73,3 @@ export const inspectPages = (group: PageGroup) => {
     });
   });
 };
-
-async function forgetVisitor(page: Page): Promise<void> {
-  // A page saves its unsent input as it is left, so the storage is cleared from one without script.
-  await page.goto("/healthz");
-  await page.evaluate("localStorage.clear(); sessionStorage.clear()");
-  await page.context().clearCookies();
-  await page.setViewportSize(phoneViewport);
-}

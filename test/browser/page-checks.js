@@ -59,6 +59,8 @@ globalThis.layoutFaults = () => {
       const found = document.elementFromPoint(x, y);
       return [target, ...labels].some((element) => element === found || element.contains(found));
     };
+    const reach = minTargetHeightPx / 2;
+    if ([middle - reach, middle, middle + reach].every(hits)) continue;
     let [top, bottom] = [middle, middle];
     while (middle - top < 44 && hits(top - 1)) top -= 1;
     while (bottom - middle < 44 && hits(bottom + 1)) bottom += 1;
@@ -69,6 +71,20 @@ globalThis.layoutFaults = () => {
   }
   scrollTo(0, 0);
   return faults;
+};
+
+/** Names each kind of element by what the stylesheet can select it by, and by its ancestors. */
+globalThis.markupKinds = () => {
+  const states = ["type", "role", "open", "hidden", "disabled", "aria-current", "aria-invalid"];
+  const kinds = new Map();
+  for (const element of document.querySelectorAll("body, body *")) {
+    const own = [
+      element.tagName,
+      ...["class", ...states].map((name) => element.getAttribute(name)),
+    ];
+    kinds.set(element, `${kinds.get(element.parentElement) ?? ""}>${JSON.stringify(own)}`);
+  }
+  return [...new Set(kinds.values())];
 };
 
 /** Runs axe. `ruleId` limits it to one rule, such as colour contrast for the dark theme. */

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
-import { defineConfig } from "vitest/config";
+import { defineConfig, mergeConfig } from "vitest/config";
 import type { Plugin, ViteUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { findChromium } from "../browser/find-chromium.ts";
@@ -21,7 +21,7 @@ const embeddedDatabasePlugin: Plugin = {
 
 /**
  * Returns the test files that a run leaves out. `--mode=quick` runs the files without the comment
- * `// @module-tag full`, `--mode=full` runs those with it, and without a mode every file runs.
+ * `// @module-tag full`, `--mode=full` runs those with it, and any other mode runs every file.
  * Vitest's own `--tags-filter` would still import every file and report its tests as skipped.
  */
 function filesLeftOut(mode: string): string[] {
@@ -38,7 +38,7 @@ type Project = {
   readonly timeoutMs: number;
   readonly include?: readonly string[];
   readonly exclude?: readonly string[];
-  readonly plugins?: readonly Plugin[];
+  readonly usesAwsSdk?: boolean;
   readonly options?: ViteUserConfig["test"];
 };
 
@@ -60,12 +60,12 @@ const projects: readonly Project[] = [
     timeoutMs: 60_000,
     include: ["test/**/*.{store,sdk}.test.ts"],
     exclude: [],
-    plugins: [],
+    usesAwsSdk: true,
     options: { env: { TEST_DYNAMODB_CLIENT: "aws-sdk" } },
   },
   { name: "workflows", timeoutMs: 60_000 },
   { name: "infra", timeoutMs: 120_000 },
-  { name: "local", timeoutMs: 120_000, options: { isolate: true } },
+  { name: "local", timeoutMs: 120_000 },
   { name: "journeys", timeoutMs: 300_000 },
   {
     name: "browser",
@@ -76,54 +76,66 @@ const projects: readonly Project[] = [
   },
 ];
 
-/** Runs the long journey tests first. If one started last, it would run alone while a core sat idle. */
-class JourneysFirstSequencer extends BaseSequencer {
+/** The projects with files that take a minute. One that started last would leave a core idle. */
+const slowProjects = new Set(["browser", "infra", "journeys", "local"]);
+
+class SlowFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    const isJourney = ({ project }: TestSpecification) => project.name === "journeys";
-    return [...sorted.filter(isJourney), ...sorted.filter((file) => !isJourney(file))];
+    const isSlow = ({ project }: TestSpecification) => slowProjects.has(project.name);
+    return [...sorted.filter(isSlow), ...sorted.filter((file) => !isSlow(file))];
   }
+}
+
+const common = {
+  root,
+  oxc: { jsx: { runtime: "automatic", importSource: "hono/jsx" } },
+  test: {
+    tags: [{ name: "full", description: "Runs in `npm run test:full` instead of `npm test`" }],
+    // Tests hold no long-lived module state, so files share loaded modules.
+    isolate: false,
+    env: {
+      AWS_EC2_METADATA_DISABLED: "true",
+      FONTS_FOLDER: fontsFolder,
+    },
+    setupFiles: ["test/config/route-output.ts", "test/config/restore-globals.ts"],
+    hookTimeout: 120_000,
+    maxWorkers: 2,
+    expect: { poll: { timeout: 60_000 } },
+  },
+} satisfies ViteUserConfig;
+
+/**
+ * A project that extends the root and adds no Vite option shares the root's server, so that a
+ * module is transformed once for all of them.
+ */
+function configureProject(project: Project, leftOut: readonly string[]) {
+  const {
+    name,
+    timeoutMs,
+    include = [`test/${name}/**/*.test.{ts,tsx}`],
+    exclude = ["**/*.sdk.test.ts"],
+    usesAwsSdk = false,
+    options,
+  } = project;
+  const test = {
+    name,
+    include: [...include],
+    exclude: [...exclude, ...leftOut],
+    testTimeout: timeoutMs,
+    ...options,
+  };
+  return usesAwsSdk ? mergeConfig(common, { extends: false, test }) : { extends: true, test };
 }
 
 export default defineConfig(({ mode }) => {
   const leftOut = filesLeftOut(mode);
-  return {
-    root,
-    oxc: { jsx: { runtime: "automatic", importSource: "hono/jsx" } },
+  return mergeConfig(common, {
+    plugins: [embeddedDatabasePlugin],
     test: {
-      projects: projects.map(
-        ({
-          name,
-          timeoutMs,
-          include = [`test/${name}/**/*.test.{ts,tsx}`],
-          exclude = ["**/*.sdk.test.ts"],
-          plugins = [embeddedDatabasePlugin],
-          options,
-        }) => ({
-          extends: true,
-          plugins: [...plugins],
-          test: {
-            name,
-            include: [...include],
-            exclude: [...exclude, ...leftOut],
-            testTimeout: timeoutMs,
-            ...options,
-          },
-        }),
-      ),
-      tags: [{ name: "full", description: "Runs in `npm run test:full` instead of `npm test`" }],
-      // Tests hold no long-lived module state, so files share loaded modules.
-      isolate: false,
-      env: {
-        AWS_EC2_METADATA_DISABLED: "true",
-        FONTS_FOLDER: fontsFolder,
-      },
-      setupFiles: ["test/config/route-output.ts"],
+      projects: projects.map((project) => configureProject(project, leftOut)),
       reporters: ["minimal"],
-      hookTimeout: 120_000,
-      maxWorkers: 2,
-      sequence: { sequencer: JourneysFirstSequencer },
-      expect: { poll: { timeout: 60_000 } },
+      sequence: { sequencer: SlowFirstSequencer },
     },
-  };
+  });
 });
