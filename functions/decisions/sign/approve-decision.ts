@@ -8,12 +8,12 @@ import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import { legalTermsOn } from "../document/legal-terms.rules.ts";
-import { findConflictingAwardees } from "../signer/signer-conflicts.ts";
 import type { Signer } from "../signer/signer.rules.ts";
 import { withoutAcademicTitles } from "../../platform/pure/academic-titles.ts";
 import { listSubmissionCitations } from "../../nominations/dossier/province-submission.rules.ts";
 import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
+import { findConflictingAwardees } from "../../work/records/signer-conflicts.ts";
 import { signingSeat } from "./signature-work.rules.ts";
 
 /** The current state of a decision that awaits signature. */

@@ -7,8 +7,8 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
 import { signatureRequestEmail } from "../record/decision.mails.ts";
+import { findConflictingAwardees } from "../../work/records/signer-conflicts.ts";
 import { noEligibleSignerEmail } from "./signer-conflicts.mails.ts";
-import { findConflictingAwardees } from "./signer-conflicts.ts";
 import { signingSeat } from "../sign/signature-work.rules.ts";
 
 /**

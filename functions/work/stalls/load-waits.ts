@@ -2,14 +2,18 @@ import type { ListedNomination } from "../../../schemas/nominations/nomination.t
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { deskSeat, seatKey } from "../../../schemas/work/obligation.ts";
+import type { DossierRecord } from "../../../schemas/work/work-records.ts";
+import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { votingScopes } from "../../nominations/routing/desk-actions.rules.ts";
 import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { UndeliveredMails } from "../../ports/mail.ts";
+import type { SeatHolder } from "../../ports/registry.ts";
 import { manualReminderId } from "../digest/digest.mails.ts";
 import { findStageWork } from "../kinds.rules.ts";
 import { type DossierDeps, type KnownRecords, loadDossiers } from "../records/load-dossiers.ts";
+import { findConflictingAwardees } from "../records/signer-conflicts.ts";
 import { findResponsibleSeat } from "../task.rules.ts";
 import type { DossierWait } from "./stall.rules.ts";
 
@@ -17,7 +21,7 @@ export type WaitDeps = DossierDeps & Pick<Deps, "clock" | "mailRecords">;
 
 export type WaitOptions = KnownRecords & {
   readonly undelivered?: UndeliveredMails | Promise<UndeliveredMails>;
-  /** Also look up who has had the desk's reminder today. */
+  /** Also look up whom the desk may remind: who has had today's reminder, and who may not sign. */
   readonly withReminders?: boolean;
 };
 
@@ -33,6 +37,8 @@ export async function loadWaits<Item extends ListedNomination>(
     loadHolders(deps, nominations, options),
     options.undelivered,
   ]);
+  const signers = options.withReminders ? (holders.get(seatKey(signingSeat)) ?? []) : [];
+  const conflicts = await loadSignerConflicts(deps, dossiers, signers);
   return dossiers.map((dossier) => {
     const { id, decisionId } = dossier.nomination;
     const work = findStageWork(dossier, now);
@@ -42,7 +48,9 @@ export async function loadWaits<Item extends ListedNomination>(
     // A digest is recorded under its recipient, and covers all their nominations.
     const mails = [id, decisionId ?? [], ids].flat().flatMap((key) => undelivered?.get(key) ?? []);
     const eligible = held.filter(
-      ({ person, role }) => work?.mayAct?.({ person, seats: [role] }) !== false,
+      ({ person, role }) =>
+        work?.mayAct?.({ person, seats: [role] }) !== false &&
+        !(work?.kind === "sign" && conflicts.has(`${decisionId} ${person.id}`)),
     );
     return {
       ...dossier,
@@ -57,6 +65,24 @@ export async function loadWaits<Item extends ListedNomination>(
         eligible.length > 0 && eligible.every(({ person }) => remindedIds.has(person.id)),
     };
   });
+}
+
+/** Returns the decision's id and the person's id for each signer with a conflict of interest. */
+async function loadSignerConflicts(
+  deps: WaitDeps,
+  dossiers: readonly DossierRecord[],
+  signers: readonly SeatHolder[],
+): Promise<ReadonlySet<string>> {
+  const unsigned = new Set(
+    dossiers.flatMap(({ decision }) => (decision?.state === "waiting" ? [decision] : [])),
+  );
+  const pairs = [...unsigned].flatMap((decision) =>
+    signers.map(async ({ person }) => {
+      const awardees = await findConflictingAwardees(deps, decision, person);
+      return awardees.length > 0 ? [`${decision.id} ${person.id}`] : [];
+    }),
+  );
+  return new Set((await Promise.all(pairs)).flat());
 }
 
 /** Includes the desk's holders at the last stage, since the desk has it until it is drafted. */

@@ -12,6 +12,7 @@ import { signDecision } from "../../../../functions/decisions/sign/sign-decision
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { freezeNomination } from "../../../../functions/desk/freeze/freeze-nomination.ts";
 import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -113,4 +114,22 @@ it("reports that no reminder was sent when nobody can sign", async () => {
   const query = new URLSearchParams("said=unheld");
   const page = parsePage(await showDecision(vacant, { ...request(), query }));
   expect(page.text).toContain("Chưa gửi thư nhắc cho ai");
+});
+
+it("offers no reminder while every signer has a conflict of interest", async () => {
+  deps.setNow("2022-10-25T03:00:00.000Z");
+  const listOffers = async () =>
+    [await showNomination(deps, request(anId("n", 1))), await showDesk(deps, request())].map(
+      ({ body }) => String(body).includes(`action="/decisions/${id}/remind"`),
+    );
+  expect(await listOffers()).toEqual([true, true]);
+
+  const { ownerId: organisationId } = await deps.nomination(2);
+  await deps.importRegistryFile(
+    RegistryFile.parse({
+      roles: [{ role: "officer", organisationId, personId: "chu-tich", from: "2020-01-01" }],
+    }),
+  );
+  expect(await listOffers()).toEqual([false, false]);
+  expect(String((await showDecision(deps, request())).body)).toContain("Cần người khác ký");
 });
