@@ -7,11 +7,19 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { field } from "../../platform/forms/field.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { hookForm } from "./hook-form.rules.ts";
+import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
 import { hooksMessages } from "./hooks.messages.ts";
+
+/** The form that adds a webhook. The handler checks the URL with `parseHookUrl`. */
+export const hookForm = (language: Language) => {
+  const { url: label, urlHint: hint, problems } = hooksMessages[language];
+  return defineForm(language, {
+    url: field.note({ label, hint, error: problems.address, maxChars: 500 }),
+  });
+};
 
 /** Key of the notice shown after an action on the webhooks page. */
 export type HookNotice = keyof (typeof hooksMessages)["vi"]["said"];

@@ -2,16 +2,15 @@ import type { Webhook } from "../../../schemas/messaging/webhook.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import { withErrors } from "../../platform/forms/form.rules.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { HooksPage, type HookNotice } from "./hooks.page.tsx";
-import { hookForm } from "./hook-form.rules.ts";
+import { HooksPage, type HookNotice, hookForm } from "./hooks.page.tsx";
 import { hooksMessages } from "./hooks.messages.ts";
 import { maxHooks, parseHookUrl } from "./hooks.rules.ts";
 
@@ -28,38 +27,26 @@ const dependencies = [
 type ManageHooksDeps = DepsFrom<typeof dependencies>;
 
 /** Handles the administrator's page for listing, adding, testing and removing webhooks. */
-export async function manageHooks(
-  deps: ManageHooksDeps,
-  { pageContext, viewer, method, form, query }: SignedInRequest,
-): Promise<Reply> {
-  const existing = await deps.hooks.listActive();
-  const definition = hookForm(pageContext.language);
-  if (method === "GET") {
-    const failureReason = query.get("why") ?? "";
-    return htmlReply(
-      HooksPage({
-        pageContext,
-        hooks: existing,
-        notice: parseNotice(query.get("said")),
-        failureReason,
-        form: definition.blank(),
-      }),
-    );
+export async function manageHooks(deps: ManageHooksDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, viewer, method, form, query } = request;
+  const hooks = await deps.hooks.listActive();
+  const noticeUrl = (notice: string) => `${routes.registryHooks()}?said=${notice}`;
+  if (method === "POST" && form.has("hook")) {
+    const chosen = hooks.find(({ id }) => id === form.get("hook"));
+    return seeOther(noticeUrl(chosen ? await removeOrTestHook(deps, chosen, form) : "ended"));
   }
-  const chosen = existing.find(({ id }) => id === form.get("hook"));
-  if (chosen)
-    return seeOther(`${routes.registryHooks()}?said=${await removeOrTestHook(deps, chosen, form)}`);
-  if (form.has("hook")) return seeOther("/registry/hooks?said=ended");
-
-  const parsed = definition.parse(form);
-  const url = parsed.values && parseHookUrl(parsed.values.url, deps.publicUrl);
-  const outcome = url === undefined ? "address" : await addHook(deps, viewer, url);
-  if (outcome === "added" || outcome === "known")
-    return seeOther(`${routes.registryHooks()}?said=${outcome}`);
-  const refused = withErrors(parsed, {
-    url: parsed.values && hooksMessages[pageContext.language].problems[outcome],
+  const notice = method === "GET" ? parseNotice(query.get("said")) : undefined;
+  const failureReason = query.get("why") ?? "";
+  return serveForm(request, {
+    form: hookForm(pageContext.language),
+    render: (state) => HooksPage({ pageContext, hooks, notice, failureReason, form: state }),
+    save: async (values) => {
+      const url = parseHookUrl(values.url, deps.publicUrl);
+      const outcome = url === undefined ? "address" : await addHook(deps, viewer, url);
+      if (outcome === "added" || outcome === "known") return noticeUrl(outcome);
+      return { errors: { url: hooksMessages[pageContext.language].problems[outcome] } };
+    },
   });
-  return htmlReply(HooksPage({ pageContext, hooks: existing, form: refused }), 422);
 }
 
 /**

@@ -16,8 +16,7 @@ import { findResponsibleAlliance } from "../home-alliance.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { lateAdmissionMail } from "../pledge.mails.ts";
 import { lateAdmissionMessages } from "./late.messages.ts";
-import { lateAdmissionForm } from "./late.rules.ts";
-import { LateAdmissionPage } from "./late.page.tsx";
+import { LateAdmissionPage, lateAdmissionForm } from "./late.page.tsx";
 
 const dependencies = [providers.clock, providers.mailer, providers.publicUrl, providers.registry];
 

@@ -1,3 +1,4 @@
+import type { Language } from "../../../schemas/primitives.ts";
 import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -5,10 +6,30 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { TextField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { field } from "../../platform/forms/field.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { FormState } from "../../platform/forms/form.rules.ts";
+import { type FormState, defineForm } from "../../platform/forms/form.rules.ts";
 import { lateAdmissionMessages } from "./late.messages.ts";
+
+/** The form that lets one of the found units register late. */
+export const lateAdmissionForm = (language: Language, found: readonly Organisation[]) => {
+  const messages = lateAdmissionMessages[language];
+  const { errors } = messages;
+  return defineForm(language, {
+    unit: field.choice({
+      label: messages.unit,
+      error: errors.unit,
+      options: found.map(({ id, name, province }) => ({ value: id, label: name, hint: province })),
+    }),
+    reason: field.note({
+      label: messages.reason,
+      hint: messages.reasonHint,
+      error: errors.reason,
+      maxChars: 500,
+    }),
+  });
+};
 
 type Props = {
   readonly pageContext: PageContext;

@@ -1,14 +1,15 @@
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { IllegalMove, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { type FieldMessages, withErrors } from "../../platform/forms/form.rules.ts";
+import { withErrors } from "../../platform/forms/form.rules.ts";
 import { buildPledgeInvitations } from "../pledge-invitations.ts";
 import { resolveCampaign } from "../choose-campaign.rules.ts";
 import { LaunchCampaignPage } from "./launch.page.tsx";
@@ -48,67 +49,68 @@ async function serveLaunchForm(
   const campaigns = await registry.findCampaignsForSeasons([...years, ...seasons]);
   const today = toLocalDate(clock.now());
   const definition = launchForm(pageContext.language, campaigns, today);
-  if (method === "GET") {
-    const openYear = years.find(({ id }) => id === query.get("year"));
-    // Units sign in Vietnamese, whatever the desk's interface language.
-    const pledge = years[0]?.pledge ?? launchMessages.vi.text;
-    const initial = openYear
-      ? definition.edit(toLaunchForm(openYear))
-      : definition.blank(defaultLaunchForm(campaigns, pledge, today));
-    return htmlReply(LaunchCampaignPage({ pageContext, form: initial }));
-  }
-  const parsed = definition.parse(form);
-  const refuse = (found: FieldMessages<typeof parsed.fields>, yearWithoutClusters?: number) =>
-    htmlReply(
-      LaunchCampaignPage({ pageContext, form: withErrors(parsed, found), yearWithoutClusters }),
-      422,
-    );
-  const { values } = parsed;
-  const campaign = values && resolveCampaign(values, campaigns);
-  if (!values || !campaign) return refuse({});
-  const { errors } = launchMessages[pageContext.language];
-  const year = {
-    campaignId: campaign.id,
-    name: campaign.name,
-    year: values.year,
-    until: values.until,
-    pledge: values.pledge,
-  };
-  const clusters = await registry.listClusters(year.year);
-  if (clusters.length === 0) return refuse({ year: errors["no-clusters"] }, year.year);
+  const openYear = method === "GET" ? years.find(({ id }) => id === query.get("year")) : undefined;
+  // Units sign in Vietnamese, whatever the desk's interface language.
+  const pledge = years[0]?.pledge ?? launchMessages.vi.text;
+  return serveForm(request, {
+    form: definition,
+    stored: openYear && toLaunchForm(openYear),
+    defaults: openYear ? undefined : defaultLaunchForm(campaigns, pledge, today),
+    render: (state) => LaunchCampaignPage({ pageContext, form: state }),
+    save: async (values, posted) => {
+      const campaign = resolveCampaign(values, campaigns);
+      if (!campaign) return { errors: {} };
+      const { errors } = launchMessages[pageContext.language];
+      const year = {
+        campaignId: campaign.id,
+        name: campaign.name,
+        year: values.year,
+        until: values.until,
+        pledge: values.pledge,
+      };
+      const clusters = await registry.listClusters(year.year);
+      if (clusters.length === 0) {
+        const refused = withErrors(posted, { year: errors["no-clusters"] });
+        return htmlReply(
+          LaunchCampaignPage({ pageContext, form: refused, yearWithoutClusters: year.year }),
+          422,
+        );
+      }
 
-  const id = `c-${hasher(`${campaign.id} ${year.year}`).slice(0, 16)}`;
-  const existing = years.find((candidate) => candidate.id === id);
-  const compared = existing && definition.parse(form, toLaunchForm(existing));
-  if (compared?.status === 409)
-    return htmlReply(LaunchCampaignPage({ pageContext, form: compared }), 409);
-  // Once registration is open, the pledge text cannot change and the deadline cannot move
-  // earlier.
-  if (existing && (existing.pledge !== year.pledge || existing.until > year.until))
-    return refuse({ year: errors.taken });
-  const launched = { ...year, id, openedAt: existing?.openedAt ?? clock.now() };
-  if (existing?.until !== year.until) {
-    const campaignExists = campaigns.some((candidate) => candidate.id === campaign.id);
-    const name = `${launchMessages.vi.title}: ${year.name}, ${year.year}, đến hết ${formatShortDate(year.until)}`;
-    const auditEntry = { actor: actorFromSeat(seat), facts: { name } };
-    try {
-      await registry.launchCampaignYear(
-        launched,
-        campaignExists ? undefined : campaign,
-        auditEntry,
-      );
-    } catch (error) {
-      // A concurrent request opened or extended the same year. Validate the form again against
-      // the new state.
-      if (error instanceof IllegalMove)
-        throw new StaleWrite(`Campaign year ${id} changed`, { cause: error });
-      throw error;
-    }
-  }
-  const round = { name: `until-${year.until}`, again: existing !== undefined };
-  const mails = await buildPledgeInvitations(deps, launched, round);
-  await deps.mailer.send(...mails);
-  return seeOther(`${routes.campaigns()}?year=${id}&asked=${mails.length}`);
+      const id = `c-${hasher(`${campaign.id} ${year.year}`).slice(0, 16)}`;
+      const existing = years.find((candidate) => candidate.id === id);
+      const compared = existing && definition.parse(form, toLaunchForm(existing));
+      if (compared?.status === 409)
+        return htmlReply(LaunchCampaignPage({ pageContext, form: compared }), 409);
+      // Once registration is open, the pledge text cannot change and the deadline cannot move
+      // earlier.
+      if (existing && (existing.pledge !== year.pledge || existing.until > year.until))
+        return { errors: { year: errors.taken } };
+      const launched = { ...year, id, openedAt: existing?.openedAt ?? clock.now() };
+      if (existing?.until !== year.until) {
+        const campaignExists = campaigns.some((candidate) => candidate.id === campaign.id);
+        const name = `${launchMessages.vi.title}: ${year.name}, ${year.year}, đến hết ${formatShortDate(year.until)}`;
+        const auditEntry = { actor: actorFromSeat(seat), facts: { name } };
+        try {
+          await registry.launchCampaignYear(
+            launched,
+            campaignExists ? undefined : campaign,
+            auditEntry,
+          );
+        } catch (error) {
+          // A concurrent request opened or extended the same year. Validate the form again against
+          // the new state.
+          if (error instanceof IllegalMove)
+            throw new StaleWrite(`Campaign year ${id} changed`, { cause: error });
+          throw error;
+        }
+      }
+      const round = { name: `until-${year.until}`, again: existing !== undefined };
+      const mails = await buildPledgeInvitations(deps, launched, round);
+      await deps.mailer.send(...mails);
+      return `${routes.campaigns()}?year=${id}&asked=${mails.length}`;
+    },
+  });
 }
 
 export const handler = page({

@@ -1,13 +1,36 @@
+import type { NomineeKind } from "../../../schemas/catalogue/awards.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
+import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { meritMessages } from "../../nominations/report-content/merit.messages.ts";
+import { normaliseMerit } from "../../nominations/report-content/merit.rules.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { field } from "../../platform/forms/field.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { meritForm } from "./edit-merit.rules.ts";
+import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
 import { editMeritMessages } from "./edit-merit.messages.ts";
+
+/** The desk's form for one awardee's merit line. The limit applies to the line as it is printed. */
+export const meritForm = (language: Language, kind: NomineeKind) => {
+  const { label, hint } = meritMessages[language];
+  const options = { label, hint: hint(kind, maxMeritChars), maxChars: maxMeritChars, rows: 3 };
+  const { control, read } = field.prose({ ...options, printed: true });
+  return defineForm(language, {
+    merit: field.optional({
+      control,
+      read: (input, name) =>
+        read(
+          new URLSearchParams({ [name]: normaliseMerit(input.get(name) ?? "") }),
+          name,
+          language,
+        ),
+    }),
+  });
+};
 
 type Props = {
   readonly pageContext: PageContext;

@@ -9,8 +9,7 @@ import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { normaliseMerit, withMerit } from "../../nominations/report-content/merit.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadDecision } from "../record/find-decision.ts";
-import { EditMeritPage } from "./edit-merit.page.tsx";
-import { meritForm } from "./edit-merit.rules.ts";
+import { EditMeritPage, meritForm } from "./edit-merit.page.tsx";
 
 /**
  * Shows (GET) and saves (POST) one awardee's merit line in an unsigned decision. The nomination

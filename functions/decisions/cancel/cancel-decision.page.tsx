@@ -1,15 +1,30 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
+import { field } from "../../platform/forms/field.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { StateOf } from "../../platform/forms/form.rules.ts";
+import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
-import type { cancelDecisionForm } from "./cancel-form.rules.ts";
+
+export const cancelDecisionForm = (language: Language) => {
+  const messages = decisionDetailMessages[language];
+  return defineForm(language, {
+    reason: field.prose({
+      label: messages.cancelReason,
+      hint: messages.cancelReasonHint,
+      error: messages.cancelReasonWrong,
+      minChars: 5,
+      maxChars: 500,
+      rows: 3,
+    }),
+  });
+};
 
 type Props = {
   readonly pageContext: PageContext;
@@ -17,32 +32,30 @@ type Props = {
   readonly form: StateOf<typeof cancelDecisionForm>;
 };
 
-/**
- * Renders the form for cancelling a draft decision, or a notice that it has already been signed.
- */
+export const TooLateToCancelPage = ({ pageContext, decision, form }: Props) => {
+  const messages = decisionDetailMessages[pageContext.language];
+  const caption = decisionCaption(decision, pageContext.language);
+  return (
+    <Layout pageContext={pageContext} title={messages.tooLateTitle}>
+      <PageHead title={messages.tooLateTitle} caption={caption} lead={messages.tooLate} />
+      <UnsavedInput form={form} />
+      <ButtonLink href={routes.decision(decision.id)}>{messages.keep}</ButtonLink>
+    </Layout>
+  );
+};
+
 export const CancelDecisionPage = ({ pageContext, decision, form }: Props) => {
-  const { language } = pageContext;
-  const messages = decisionDetailMessages[language];
-  const decisionPath = routes.decision(decision.id);
-  const over = decisionCaption(decision, language);
-  if (decision.state !== "waiting") {
-    return (
-      <Layout pageContext={pageContext} title={messages.tooLateTitle}>
-        <PageHead title={messages.tooLateTitle} caption={over} lead={messages.tooLate} />
-        <UnsavedInput form={form} />
-        <ButtonLink href={decisionPath}>{messages.keep}</ButtonLink>
-      </Layout>
-    );
-  }
+  const messages = decisionDetailMessages[pageContext.language];
+  const caption = decisionCaption(decision, pageContext.language);
   return (
     <Layout pageContext={pageContext} title={messages.cancelTitle}>
       <FormProblems form={form} />
-      <PageHead title={messages.cancelTitle} caption={over} lead={messages.cancelLead} />
+      <PageHead title={messages.cancelTitle} caption={caption} lead={messages.cancelLead} />
       <ConfirmStep
-        action={`${decisionPath}/cancel`}
+        action={routes.decisionCancel(decision.id)}
         submitLabel={messages.cancel}
         kind="danger"
-        back={{ href: decisionPath, label: messages.keep }}
+        back={{ href: routes.decision(decision.id), label: messages.keep }}
       >
         <FormFields form={form} />
       </ConfirmStep>

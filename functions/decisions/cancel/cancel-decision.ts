@@ -1,6 +1,7 @@
 import { Line } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -8,8 +9,11 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { cancelUnsignedDecision } from "../record/end-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
-import { cancelDecisionForm } from "./cancel-form.rules.ts";
-import { CancelDecisionPage } from "./cancel-decision.page.tsx";
+import {
+  CancelDecisionPage,
+  TooLateToCancelPage,
+  cancelDecisionForm,
+} from "./cancel-decision.page.tsx";
 
 type CancelRequest = Pick<AuthorisedRequest, "pageContext" | "seat" | "params" | "method" | "form">;
 
@@ -21,32 +25,31 @@ const dependencies = [providers.clock, providers.decisions, providers.executions
  */
 async function cancelDecision(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, seat, params, method, form }: CancelRequest,
+  request: CancelRequest,
 ): Promise<Reply> {
+  const { pageContext, seat, params } = request;
   const decision = await loadDecision(deps, params["id"]);
-  const decisionPath = routes.decision(decision.id);
-  if (decision.state === "cancelled") return seeOther(`${decisionPath}?said=cancelled`);
+  const cancelled = `${routes.decision(decision.id)}?said=cancelled`;
+  if (decision.state === "cancelled") return seeOther(cancelled);
   const definition = cancelDecisionForm(pageContext.language);
-  const parsed = definition.parse(form);
-  const props = { pageContext, decision, form: method === "GET" ? definition.blank() : parsed };
-  if (decision.state !== "waiting") return htmlReply(CancelDecisionPage(props), 409);
-  if (method === "GET") return htmlReply(CancelDecisionPage(props));
-  if (!parsed.values) return htmlReply(CancelDecisionPage(props), 422);
-  const outcome = await cancelUnsignedDecision(deps, decision.id, {
-    at: deps.clock.now(),
-    why: "by-desk",
-    reason: Line.parse(parsed.values.reason),
-    by: actorFromSeat(seat),
+  const showTooLate = () => {
+    const form = request.method === "GET" ? definition.blank() : definition.parse(request.form);
+    return htmlReply(TooLateToCancelPage({ pageContext, decision, form }), 409);
+  };
+  if (decision.state !== "waiting") return showTooLate();
+  return serveForm(request, {
+    form: definition,
+    render: (form) => CancelDecisionPage({ pageContext, decision, form }),
+    save: async ({ reason }) => {
+      const outcome = await cancelUnsignedDecision(deps, decision.id, {
+        at: deps.clock.now(),
+        why: "by-desk",
+        reason: Line.parse(reason),
+        by: actorFromSeat(seat),
+      });
+      return outcome === "signed" ? showTooLate() : cancelled;
+    },
   });
-  return outcome === "signed"
-    ? htmlReply(
-        CancelDecisionPage({
-          ...props,
-          decision: { ...decision, state: "approved" },
-        }),
-        409,
-      )
-    : seeOther(`${decisionPath}?said=cancelled`);
 }
 
 export const handler = page({

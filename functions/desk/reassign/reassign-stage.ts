@@ -1,6 +1,7 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -23,8 +24,9 @@ import {
  */
 export async function reassignStage(
   deps: Parameters<typeof reassignReview>[0],
-  { pageContext, seat, method, params, form }: AuthorisedRequest,
+  request: AuthorisedRequest,
 ): Promise<Reply> {
+  const { pageContext, seat, method, params, form } = request;
   const nomination = await deps.nominations.find(params["id"] ?? "");
   if (!nomination) throw new NotFound("The nomination named in the URL was not found");
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
@@ -45,14 +47,16 @@ export async function reassignStage(
   const choices = await loadReassignmentChoices(deps, nomination, stage.stage);
   const holderOrganisation = await deps.registry.findOrganisation(stage.holder.organisationId);
   const props = { pageContext, nomination, holder: holderOrganisation?.name ?? "" };
-  const definition = reassignForm(language, choices);
-  if (method === "GET") return htmlReply(ReassignPage({ ...props, form: definition.blank() }));
-  const parsed = definition.parse(form);
-  const reassignment = toReassignment(parsed, choices);
-  if (!reassignment) return htmlReply(ReassignPage({ ...props, form: parsed }), 422);
-
-  await reassignReview(deps, nomination, stage, reassignment, seat);
-  return seeOther(deskReturnUrl(routes.desk(), "reassigned"));
+  return serveForm(request, {
+    form: reassignForm(language, choices),
+    render: (state) => ReassignPage({ ...props, form: state }),
+    save: async (values) => {
+      const reassignment = toReassignment({ values }, choices);
+      if (!reassignment) return { errors: {} };
+      await reassignReview(deps, nomination, stage, reassignment, seat);
+      return deskReturnUrl(routes.desk(), "reassigned");
+    },
+  });
 }
 
 export const handler = page({

@@ -1,11 +1,13 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
@@ -16,7 +18,6 @@ import { writingMessages } from "../report-content/writing.messages.ts";
 import { factsAnsweredMail } from "./confirm.mails.ts";
 import { ConfirmFactsPage } from "./confirm.page.tsx";
 import { selectNewFactAnswers, factsForm, toFactAnswers } from "./confirm.rules.ts";
-import { withErrors } from "../../platform/forms/form.rules.ts";
 import { confirmMessages } from "./confirm.messages.ts";
 
 type ConfirmationDeps = Pick<
@@ -37,15 +38,11 @@ type ConfirmingOfficer = {
  */
 export async function handleFactConfirmation(
   deps: ConfirmationDeps,
-  {
-    pageContext,
-    method,
-    form,
-    query,
-  }: Pick<PageRequest, "pageContext" | "method" | "form" | "query">,
+  request: Pick<PageRequest, "pageContext" | "method" | "form" | "query">,
   nomination: Nomination,
   { person, seat, filesUrl }: ConfirmingOfficer,
 ): Promise<Reply> {
+  const { pageContext, method, form, query } = request;
   const { nominations, registry, hasher, clock } = deps;
   const files = await nominations.listFiles(nomination.id);
   const facts = listConfirmableFacts(nomination, files, hasher);
@@ -71,61 +68,56 @@ export async function handleFactConfirmation(
   };
   if (!isEditable(nomination))
     return htmlReply(ConfirmFactsPage({ ...pageProps, notice: "sealed" }));
-  if (method === "GET") {
-    return htmlReply(
-      ConfirmFactsPage({ ...pageProps, notice: chooseNotice(facts, query.has("said")) }),
-    );
-  }
-  const posted = definition.parse(form);
-  if (!posted.values) return htmlReply(ConfirmFactsPage({ ...pageProps, form: posted }), 422);
-  const answers = toFactAnswers(posted.values, form);
-  if (answers.length === 0) {
-    const nominee = confirmMessages[pageContext.language].errors.choose;
-    return htmlReply(
-      ConfirmFactsPage({ ...pageProps, form: withErrors(posted, { nominee }) }),
-      422,
-    );
-  }
+  const notice = method === "GET" ? chooseNotice(facts, query.has("said")) : undefined;
+  return serveForm(request, {
+    form: definition,
+    render: (state) => ConfirmFactsPage({ ...pageProps, form: state, notice }),
+    save: async (values) => {
+      const answers = toFactAnswers(values, form);
+      if (answers.length === 0)
+        return { errors: { nominee: confirmMessages[pageContext.language].errors.choose } };
 
-  const by = { personId: person.id, at: clock.now() };
-  const changed = await changeDraft(deps, nomination.id, async (latest) => {
-    const currentFacts = listConfirmableFacts(
-      latest,
-      await nominations.listFiles(latest.id),
-      hasher,
-    );
-    const checked = selectNewFactAnswers(answers, currentFacts, by);
-    if (!latest.writing || Object.keys(checked).length === 0) return undefined;
-    const writing = { ...latest.writing, checked: { ...latest.writing.checked, ...checked } };
-    const wrong = formatDisputes(
-      FactName.options.map((name) => ({ name, wrong: checked[name]?.wrong })),
-    );
-    return {
-      after: { ...latest, writing, updatedAt: by.at },
-      events: [
-        {
-          kind: wrong.length > 0 ? "facts-disputed" : "facts-confirmed",
-          at: by.at,
-          actor: actorFromSeat(seat),
-          facts: {
-            facts: FactName.options
-              .filter((name) => checked[name] && checked[name].wrong === undefined)
-              .join(" "),
-            ...(wrong.length > 0 && { reason: wrong.join("; ") }),
-          },
-        },
-      ],
-    };
+      const by = { personId: person.id, at: clock.now() };
+      const changed = await changeDraft(deps, nomination.id, async (latest) => {
+        const currentFacts = listConfirmableFacts(
+          latest,
+          await nominations.listFiles(latest.id),
+          hasher,
+        );
+        const checked = selectNewFactAnswers(answers, currentFacts, by);
+        if (!latest.writing || Object.keys(checked).length === 0) return undefined;
+        const writing = { ...latest.writing, checked: { ...latest.writing.checked, ...checked } };
+        const wrong = formatDisputes(
+          FactName.options.map((name) => ({ name, wrong: checked[name]?.wrong })),
+        );
+        return {
+          after: { ...latest, writing, updatedAt: by.at },
+          events: [
+            {
+              kind: wrong.length > 0 ? "facts-disputed" : "facts-confirmed",
+              at: by.at,
+              actor: actorFromSeat(seat),
+              facts: {
+                facts: FactName.options
+                  .filter((name) => checked[name] && checked[name].wrong === undefined)
+                  .join(" "),
+                ...(wrong.length > 0 && { reason: wrong.join("; ") }),
+              },
+            },
+          ],
+        };
+      });
+      if (changed.outcome === "sealed")
+        return htmlReply(ConfirmFactsPage({ ...pageProps, notice: "sealed" }));
+      await notifyWriter(deps, changed.nomination, person);
+      const stale = answers.some(
+        ({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen,
+      );
+      return stale
+        ? htmlReply(ConfirmFactsPage({ ...pageProps, notice: "changed" }), 409)
+        : `${pagePathname(pageContext)}?said=yes`;
+    },
   });
-  if (changed.outcome === "sealed")
-    return htmlReply(ConfirmFactsPage({ ...pageProps, notice: "sealed" }));
-  await notifyWriter(deps, changed.nomination, person);
-  const stale = answers.some(
-    ({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen,
-  );
-  return stale
-    ? htmlReply(ConfirmFactsPage({ ...pageProps, notice: "changed" }), 409)
-    : seeOther(`${pageContext.path.split("?")[0] ?? ""}?said=yes`);
 }
 
 /** Formats the officer's comment on each disputed fact. */

@@ -1,9 +1,10 @@
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
 import { buildAnswerMails } from "./handle-unit-answer.ts";
@@ -28,15 +29,9 @@ const dependencies = [
  */
 export async function answerForOffice(
   deps: DepsFrom<typeof dependencies>,
-  {
-    pageContext,
-    method,
-    form,
-    token,
-  }: Pick<PageRequest, "form" | "pageContext" | "method"> & {
-    readonly token: string;
-  },
+  request: Pick<PageRequest, "form" | "pageContext" | "method"> & { readonly token: string },
 ): Promise<Reply> {
+  const { pageContext, method, token } = request;
   const resolved = await resolveLink(deps, token, "office");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const { subjectId, occasion } = resolved.link;
@@ -54,27 +49,30 @@ export async function answerForOffice(
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
   const pageProps = { pageContext, nomination, consultation, unit: unit?.name ?? "" };
   const definition = officeAnswerForm(pageContext.language);
-  if (method === "GET")
-    return htmlReply(AnswerForOfficePage({ ...pageProps, form: definition.blank() }));
-
-  const posted = definition.parse(form);
-  if (consultation.answer) {
+  if (method === "POST" && consultation.answer) {
+    const posted = definition.parse(request.form);
     const tooLate =
       posted.values?.verdict !== consultation.verdict ||
       (posted.values?.what ?? "") !== consultation.answer.text;
     return htmlReply(AnswerForOfficePage({ ...pageProps, form: definition.blank(), tooLate }));
   }
-  if (!posted.values) return htmlReply(AnswerForOfficePage({ ...pageProps, form: posted }), 422);
-  const { verdict, what: answer = "", name, position } = posted.values;
-  const answerSummary = [officeMessages.vi.verdicts[verdict], answer].filter(Boolean).join(": ");
-  await recordQuestionOrAnswer(
-    deps,
-    subjectId,
-    [name, position, consultation.office].join(", "),
-    { addressee: "office", answer, to: occasion, facts: { verdict } },
-    buildAnswerMails(deps, answerSummary, "office"),
-  );
-  return seeOther(pagePathname(pageContext));
+  return serveForm(request, {
+    form: definition,
+    render: (form) => AnswerForOfficePage({ ...pageProps, form }),
+    save: async ({ verdict, what: answer = "", name, position }) => {
+      const answerSummary = [officeMessages.vi.verdicts[verdict], answer]
+        .filter(Boolean)
+        .join(": ");
+      await recordQuestionOrAnswer(
+        deps,
+        subjectId,
+        [name, position, consultation.office].join(", "),
+        { addressee: "office", answer, to: occasion, facts: { verdict } },
+        buildAnswerMails(deps, answerSummary, "office"),
+      );
+      return pagePathname(pageContext);
+    },
+  });
 }
 
 export const handler = page({

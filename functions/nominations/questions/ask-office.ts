@@ -3,11 +3,12 @@ import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
 import type { NewLink } from "../../../schemas/auth/link.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { addSeconds, endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { dueAfterWorkingDays, morningBeforeDue } from "../../../schemas/values/working-days.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { AskOfficePage } from "./ask-office.page.tsx";
 import { type QuestionDeps, askUnit } from "./ask-unit.ts";
@@ -43,11 +44,12 @@ export function askUnitOrOffice(
  */
 async function askOffice(
   deps: OfficeQuestionDeps,
-  { pageContext, method, form, query }: QuestionRequest,
+  request: QuestionRequest,
   nomination: Nomination,
   speaker: QuestionParticipant,
   back: string,
 ): Promise<Reply> {
+  const { pageContext, method, query } = request;
   const now = deps.clock.now();
   const pageProps = {
     pageContext,
@@ -56,59 +58,50 @@ async function askOffice(
     done: query.has("said"),
     consulted: extractConsultations(await deps.nominations.listEvents(nomination.id), now),
   };
-  if (method === "GET") {
-    const blank = officeQuestionForm(pageContext.language, now).blank({
+  const parties =
+    method === "GET" ? [] : [speaker.person, ...(await loadUnitParties(deps, nomination))];
+  return serveForm(request, {
+    form: officeQuestionForm(pageContext.language, now, parties),
+    defaults: {
       question: consultRules.question,
       until: toLocalDate(dueAfterWorkingDays(now, consultRules.workingDays)),
-    });
-    return htmlReply(AskOfficePage({ ...pageProps, form: blank }));
-  }
-  const parties = [speaker.person, ...(await loadUnitParties(deps, nomination))];
-  const posted = officeQuestionForm(pageContext.language, now, parties).parse(form);
-  if (!posted.values) return htmlReply(AskOfficePage({ ...pageProps, form: posted }), 422);
-  const { office, email, question, until } = posted.values;
-  const due = endOfDay(until);
-  // Counting bounces into the hash lets the same question be sent again after a bounce.
-  const bounceCount = pageProps.consulted.filter(({ unreached }) => unreached).length;
-  const mailbox = deps.hasher(`${bounceCount} ${email}`).slice(0, 16);
-  const { outcome } = await recordQuestionOrAnswer(
-    deps,
-    nomination.id,
-    speaker,
-    { addressee: "office", question, facts: { office, mailbox, due } },
-    async (current, number, from) => {
-      const { role, organisationId } = speaker.seat;
-      const link: NewLink = {
-        purpose: "office",
-        subjectId: current.id,
-        occasion: number,
-        email,
-        role,
-        organisationId,
-        personId: officeRecipientId(mailbox, number),
-        expires: addSeconds(due, consultRules.graceDays * 86_400),
-      };
-      const consultation = { number, text: question, from, due, office };
-      const notBefore = morningBeforeDue(due, -waitPolicies.office.remindOn[0]);
-
-      return [
-        await buildOfficeQuestionMail(deps, current, link, consultation),
-        ...(notBefore > addSeconds(now, 86_400)
-          ? [
-              {
-                ...(await buildOfficeQuestionMail(deps, current, link, {
-                  ...consultation,
-                  again: "again",
-                })),
-                notBefore,
-              },
-            ]
-          : []),
-      ];
     },
-  );
-  if (outcome === "over") return htmlReply(AskOfficePage({ ...pageProps, form: posted }), 409);
-  return seeOther(`${pagePathname(pageContext)}?whom=office&said=asked`);
+    render: (form) => AskOfficePage({ ...pageProps, form }),
+    save: async ({ office, email, question, until }) => {
+      const due = endOfDay(until);
+      // Counting bounces into the hash lets the same question be sent again after a bounce.
+      const bounceCount = pageProps.consulted.filter(({ unreached }) => unreached).length;
+      const mailbox = deps.hasher(`${bounceCount} ${email}`).slice(0, 16);
+      const { outcome } = await recordQuestionOrAnswer(
+        deps,
+        nomination.id,
+        speaker,
+        { addressee: "office", question, facts: { office, mailbox, due } },
+        async (current, number, from) => {
+          const { role, organisationId } = speaker.seat;
+          const link: NewLink = {
+            purpose: "office",
+            subjectId: current.id,
+            occasion: number,
+            email,
+            role,
+            organisationId,
+            personId: officeRecipientId(mailbox, number),
+            expires: addSeconds(due, consultRules.graceDays * 86_400),
+          };
+          const consultation = { number, text: question, from, due, office };
+          const mail = await buildOfficeQuestionMail(deps, current, link, consultation);
+          const notBefore = morningBeforeDue(due, -waitPolicies.office.remindOn[0]);
+          if (notBefore <= addSeconds(now, 86_400)) return [mail];
+          const repeated = { ...consultation, again: "again" } as const;
+          const reminder = await buildOfficeQuestionMail(deps, current, link, repeated);
+          return [mail, { ...reminder, notBefore }];
+        },
+      );
+      if (outcome === "over") return { errors: {}, status: 409 };
+      return `${pagePathname(pageContext)}?whom=office&said=asked`;
+    },
+  });
 }
 
 /** Builds the email, with its link, that asks or reminds an outside office. */

@@ -7,18 +7,24 @@ import {
   type FormDefinition,
   type FormState,
   type Values,
+  toFormInput,
   withErrors,
 } from "./form.rules.ts";
 
-/** The path to redirect to, errors that only the stored data reveals, or any other reply. */
-type SaveResult<F extends Fields> = string | { readonly errors: FieldMessages<F> } | Reply;
+/** Errors that only the stored data reveals. The status is 422 unless given. */
+type Refusal<F extends Fields> = { readonly errors: FieldMessages<F>; readonly status?: number };
+
+/** The path to redirect to, a refusal, or any other reply. */
+type SaveResult<F extends Fields> = string | Refusal<F> | Reply;
 
 type FormSpec<F extends Fields> = {
   readonly form: FormDefinition<F>;
   /** The values that the form edits. With them, a concurrent edit is detected. */
   readonly stored?: FieldInput<NoInfer<F>> | undefined;
-  /** What a form for new input starts with. */
-  readonly defaults?: FieldInput<NoInfer<F>>;
+  /** What the fields start with. It takes precedence over `stored`. */
+  readonly defaults?: FieldInput<NoInfer<F>> | undefined;
+  /** The user came back from a later step, so the input is shown without errors and not saved. */
+  readonly isGoingBack?: boolean;
   readonly render: (form: FormState<F>) => Markup;
   /** Must be idempotent, because a form can arrive twice. */
   readonly save: (values: Values<F>, posted: FormState<F>) => Promise<SaveResult<NoInfer<F>>>;
@@ -30,13 +36,17 @@ type FormSpec<F extends Fields> = {
  */
 export async function serveForm<F extends Fields>(
   request: Pick<ParsedRequest, "method" | "form">,
-  { form, stored, defaults, render, save }: FormSpec<F>,
+  { form, stored, defaults, isGoingBack, render, save }: FormSpec<F>,
 ): Promise<Reply> {
-  if (request.method === "GET")
-    return htmlReply(render(stored ? form.edit(stored) : form.blank(defaults)));
+  if (request.method === "GET") {
+    const input = toFormInput({ ...stored, ...defaults });
+    return htmlReply(render({ ...(stored ? form.edit(stored) : form.blank()), input }));
+  }
   const posted = form.parse(request.form, stored);
+  if (isGoingBack) return htmlReply(render({ ...posted, errors: [] }));
   if (!posted.values) return htmlReply(render(posted), posted.status);
   const result = await save(posted.values, posted);
   if (typeof result === "string") return seeOther(result);
-  return "errors" in result ? htmlReply(render(withErrors(posted, result.errors)), 422) : result;
+  if (!("errors" in result)) return result;
+  return htmlReply(render(withErrors(posted, result.errors)), result.status ?? 422);
 }

@@ -3,14 +3,14 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { Forbidden, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { type FieldMessages, withErrors } from "../../platform/forms/form.rules.ts";
+import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
@@ -43,10 +43,8 @@ type CorrectPersonDeps = DepsFrom<typeof dependencies>;
  * Corrects a person's name or email address. Access to the mailbox is enough to sign or vote, so
  * for holders of such roles the change needs a second approval, once an approver exists.
  */
-export function correctPerson(
-  deps: CorrectPersonDeps,
-  { pageContext, viewer, method, params, form }: SignedInRequest,
-): Promise<Reply> {
+export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, viewer, params, form } = request;
   return retryOnConflict(async () => {
     const { registry } = deps;
     const id = params["person"] ?? "";
@@ -71,7 +69,6 @@ export function correctPerson(
       },
     };
     const { firstName, errors } = correctPersonMessages[pageContext.language];
-    const definition = correctionForm(pageContext.language);
     // The first administrator's name is their email address until they enter one.
     const unnamed = person.name === person.email;
     const stored = {
@@ -79,69 +76,64 @@ export function correctPerson(
       email: person.email,
       phone: person.phone ?? "",
     };
-    if (method === "GET") {
-      const { input } = definition.blank({ ...stored, reason: unnamed ? firstName : "" });
-      return htmlReply(
-        CorrectPersonPage({ ...pageProps, form: { ...definition.edit(stored), input } }),
-      );
-    }
-    const parsed = definition.parse(form, stored);
-    const refuse = (found: FieldMessages<typeof parsed.fields>) =>
-      htmlReply(
-        CorrectPersonPage({ ...pageProps, form: withErrors(parsed, found) }),
-        parsed.status,
-      );
-    if (!parsed.values) return refuse({});
-    const { name, email, reason, phone = "" } = parsed.values;
-    const corrected = { id: person.id, name, email };
-    const emailOwner = await registry.findPersonByEmail(corrected.email);
-    if (emailOwner && emailOwner.id !== person.id) return refuse({ email: errors.taken });
+    return serveForm(request, {
+      form: correctionForm(pageContext.language),
+      stored,
+      defaults: { reason: unnamed ? firstName : "" },
+      render: (state) => CorrectPersonPage({ ...pageProps, form: state }),
+      save: async ({ name, email, reason, phone = "" }) => {
+        const corrected = { id: person.id, name, email };
+        const emailOwner = await registry.findPersonByEmail(corrected.email);
+        if (emailOwner && emailOwner.id !== person.id) return { errors: { email: errors.taken } };
 
-    // Clients of earlier releases send no phone field.
-    const savePhone = async () => {
-      if (form.has("phone") && phone !== stored.phone) await registry.savePhone(id, phone);
-    };
-    const isUnchanged = corrected.name === person.name && corrected.email === person.email;
-    if (guarded && !isUnchanged) {
-      const proposed = await proposeChange(deps, {
-        by: { person: viewer.person, seat: actingSeat },
-        seat: guarded.seat,
-        leaving: person,
-        next: corrected,
-        signsAs: undefined,
-        reason,
-        formVersion: pageProps.values.shown,
-        corrects: { name: person.name, email: person.email },
-      });
-      if (proposed.outcome !== "proposed") return refuse({ email: errors.nobody });
-      await savePhone();
-      return seeOther(`${routes.registry()}?proposed=${proposed.proposal.id}#proposals`);
-    }
-    const isOwn = person.id === viewer.person.id;
-    if (isOwn && corrected.email !== person.email) return refuse({ email: errors.own });
-    const idempotencyParts = [corrected, pageProps.values.was, reason, pageProps.values.shown];
-    const correction = {
-      was: isUnchanged ? { ...person, email: pageProps.values.was } : person,
-      now: corrected,
-      reason,
-      by: viewer.person.name,
-      occasion: deps.hasher(JSON.stringify(idempotencyParts)).slice(0, 16),
-    };
-    // A resubmitted form skips the write and only repeats the follow-up.
-    if (!isUnchanged) {
-      const precondition = async () => {
-        await assertUnchanged(person, () => registry.findPerson(id))();
-        await assertUnguarded(deps, viewer, person);
-      };
-      await saveCorrection(deps, correction, { actor: actorFromSeat(actingSeat), precondition });
-    }
-    await savePhone();
-    await followUpOnCorrection(deps, correction);
-    return seeOther(
-      findDeskSeat(viewer)
-        ? `${routes.registry()}?said=corrected`
-        : `${routes.registryOrganisation(seats[0]?.organisationId ?? "")}?said=kept`,
-    );
+        // Clients of earlier releases send no phone field.
+        const savePhone = async () => {
+          if (form.has("phone") && phone !== stored.phone) await registry.savePhone(id, phone);
+        };
+        const isUnchanged = corrected.name === person.name && corrected.email === person.email;
+        if (guarded && !isUnchanged) {
+          const proposed = await proposeChange(deps, {
+            by: { person: viewer.person, seat: actingSeat },
+            seat: guarded.seat,
+            leaving: person,
+            next: corrected,
+            signsAs: undefined,
+            reason,
+            formVersion: pageProps.values.shown,
+            corrects: { name: person.name, email: person.email },
+          });
+          if (proposed.outcome !== "proposed") return { errors: { email: errors.nobody } };
+          await savePhone();
+          return `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`;
+        }
+        const isOwn = person.id === viewer.person.id;
+        if (isOwn && corrected.email !== person.email) return { errors: { email: errors.own } };
+        const idempotencyParts = [corrected, pageProps.values.was, reason, pageProps.values.shown];
+        const correction = {
+          was: isUnchanged ? { ...person, email: pageProps.values.was } : person,
+          now: corrected,
+          reason,
+          by: viewer.person.name,
+          occasion: deps.hasher(JSON.stringify(idempotencyParts)).slice(0, 16),
+        };
+        // A resubmitted form skips the write and only repeats the follow-up.
+        if (!isUnchanged) {
+          const precondition = async () => {
+            await assertUnchanged(person, () => registry.findPerson(id))();
+            await assertUnguarded(deps, viewer, person);
+          };
+          await saveCorrection(deps, correction, {
+            actor: actorFromSeat(actingSeat),
+            precondition,
+          });
+        }
+        await savePhone();
+        await followUpOnCorrection(deps, correction);
+        return findDeskSeat(viewer)
+          ? `${routes.registry()}?said=corrected`
+          : `${routes.registryOrganisation(seats[0]?.organisationId ?? "")}?said=kept`;
+      },
+    });
   });
 }
 

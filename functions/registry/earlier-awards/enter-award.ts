@@ -8,12 +8,13 @@ import * as providers from "../../adapters/providers.ts";
 import { listDeclaredAwards } from "../../nominations/eligibility/declared-awards.rules.ts";
 import { loadPastAwards } from "../../nominations/eligibility/past-awards.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { type FieldInput, withErrors } from "../../platform/forms/form.rules.ts";
+import type { FieldInput } from "../../platform/forms/form.rules.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
-import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
+import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { resolveAwardName } from "../units/earlier-award.rules.ts";
 import { addToDossier } from "./add-to-dossier.ts";
@@ -33,66 +34,64 @@ const dependencies = [
 /** Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. */
 export function enterAward(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer, method, params, query, form }: SignedInRequest,
+  request: SignedInRequest,
 ): Promise<Reply> {
+  const { pageContext, viewer, method, params, query, form } = request;
   return retryOnConflict(async () => {
     const { unit } = await loadUnitAccess(deps, viewer, params["unit"]);
     const entries = await listUnitEntries(deps, unit.id);
     const { language } = pageContext;
     const at = deps.clock.now();
-    const definition = entryForm(language, unit.name, toLocalDate(at));
     const { data: nominationId } = Id.safeParse(form.get("nomination") ?? query.get("nomination"));
-    const props = { pageContext, unit, entries, nominationId };
-    if (method === "GET") {
-      const model = entries.find(({ id }) => id === query.get("from"));
-      const blank = definition.blank(
-        model ? toEntryInput(model) : await loadDeclaredAward(deps, unit.id, nominationId, entries),
-      );
-      return htmlReply(UnitEntriesPage({ ...props, form: blank, id: deps.random.id("e") }));
-    }
-
-    const { data: id } = Id.safeParse(form.get("id"));
+    const id = method === "GET" ? deps.random.id("e") : Id.safeParse(form.get("id")).data;
     if (!id?.startsWith("e-"))
       throw new InvalidInput('Form field "id" is not the id of an earlier award');
-    const posted = definition.parse(form);
-    const { values } = posted;
-    if (!values) return htmlReply(UnitEntriesPage({ ...props, form: posted, id }), posted.status);
-    const entry: EarlierAward = {
-      id,
-      organisationId: unit.id,
-      nomineeKind: values.who,
-      nominee: values.name ?? unit.name,
-      ...(values.namesake !== undefined && { namesake: values.namesake }),
-      award: values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
-      year: Number(values.year),
-      number: values.number,
-      date: values.date,
-      issuer: values.issuer,
-      files: [],
-      state: "draft",
-      entered: { by: viewer.person, at },
-      version: 0,
-    };
-    const leadOn = async (saved: EarlierAward) =>
-      seeOther(
-        nominationId !== undefined && (await addToDossier(deps, viewer, nominationId, saved))
-          ? `${routes.nominationDetails(nominationId)}?part=awards`
-          : routes.earlierAward(saved.id),
-      );
-    const existing = entries.find((other) => other.id === id);
-    if (existing && hasSameFacts(existing, entry)) return leadOn(existing);
-    // The user went back to a form that was already used, and entered another award.
-    const fresh = existing ? { ...entry, id: deps.random.id("e") } : entry;
-    const duplicate = await findRecordedDuplicate(deps, fresh, entries);
-    if (duplicate) {
-      const award = earlierAwardMessages[language].errors.duplicate(
-        pastAwardTitle(duplicate, language),
-        duplicate.year,
-      );
-      return htmlReply(UnitEntriesPage({ ...props, form: withErrors(posted, { award }), id }), 422);
-    }
-    await deps.earlierAwards.save(fresh);
-    return leadOn(fresh);
+    const model = entries.find((entry) => entry.id === query.get("from"));
+    const loadDefaults = async () =>
+      model ? toEntryInput(model) : loadDeclaredAward(deps, unit.id, nominationId, entries);
+    return serveForm(request, {
+      form: entryForm(language, unit.name, toLocalDate(at)),
+      defaults: method === "GET" ? await loadDefaults() : undefined,
+      render: (state) =>
+        UnitEntriesPage({ pageContext, unit, entries, nominationId, form: state, id }),
+      save: async (values) => {
+        const entry: EarlierAward = {
+          id,
+          organisationId: unit.id,
+          nomineeKind: values.who,
+          nominee: values.name ?? unit.name,
+          ...(values.namesake !== undefined && { namesake: values.namesake }),
+          award:
+            values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
+          year: Number(values.year),
+          number: values.number,
+          date: values.date,
+          issuer: values.issuer,
+          files: [],
+          state: "draft",
+          entered: { by: viewer.person, at },
+          version: 0,
+        };
+        const nextPath = async (saved: EarlierAward) =>
+          nominationId !== undefined && (await addToDossier(deps, viewer, nominationId, saved))
+            ? `${routes.nominationDetails(nominationId)}?part=awards`
+            : routes.earlierAward(saved.id);
+        const existing = entries.find((other) => other.id === id);
+        if (existing && hasSameFacts(existing, entry)) return nextPath(existing);
+        // The user went back to a form that was already used, and entered another award.
+        const fresh = existing ? { ...entry, id: deps.random.id("e") } : entry;
+        const duplicate = await findRecordedDuplicate(deps, fresh, entries);
+        if (duplicate) {
+          const award = earlierAwardMessages[language].errors.duplicate(
+            pastAwardTitle(duplicate, language),
+            duplicate.year,
+          );
+          return { errors: { award } };
+        }
+        await deps.earlierAwards.save(fresh);
+        return nextPath(fresh);
+      },
+    });
   });
 }
 

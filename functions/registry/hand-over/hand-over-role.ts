@@ -3,13 +3,13 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { withErrors } from "../../platform/forms/form.rules.ts";
 import { readEmail } from "../../platform/forms/typed-values.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
@@ -43,10 +43,8 @@ type HandOverDeps = DepsFrom<typeof dependencies>;
  * Hands a role and its pending work over to a successor, effective today. For a decision-making or
  * voting role this only creates a proposal, which needs a second approval.
  */
-export async function handOverRole(
-  deps: HandOverDeps,
-  { pageContext, viewer, seat: administrator, method, params, form }: AuthorisedRequest,
-): Promise<Reply> {
+export async function handOverRole(deps: HandOverDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { pageContext, viewer, seat: administrator, method, params, form } = request;
   const seatParams = { role: params["role"], organisationId: params["organisation"] };
   const { data: seat } = Seat.safeParse(seatParams);
   if (!seat) throw new NotFound("The path does not name a valid seat");
@@ -65,12 +63,13 @@ export async function handOverRole(
     seat,
     organisation: organisation.name,
     holders: people,
-    form: definition.blank({ from: people.length === 1 ? people[0]?.id : undefined }),
     ...(needsApproval && approvalProps),
   };
-  if (method === "GET" || people.length === 0) return htmlReply(HandOverPage(pageProps));
+  if (people.length === 0)
+    return htmlReply(HandOverPage({ ...pageProps, form: definition.blank() }));
 
-  const existingSuccessor = needsApproval ? undefined : findCompletedHandOver(form, people);
+  const existingSuccessor =
+    method === "GET" || needsApproval ? undefined : findCompletedHandOver(form, people);
   const formerHolder =
     existingSuccessor && (await deps.registry.findPerson(form.get("from") ?? ""));
   if (formerHolder)
@@ -80,45 +79,48 @@ export async function handOverRole(
       next: existingSuccessor,
       by: viewer.person.id,
     });
-  const parsed = definition.parse(form);
-  const { values } = parsed;
-  const holding = holders.find(({ person }) => person.id === values?.from);
-  if (!values || !holding) return htmlReply(HandOverPage({ ...pageProps, form: parsed }), 422);
-  const next = await findOrBuildPerson(deps, values);
-  const target = { organisation, roles: [seat.role] };
-  const successorSeats = await deps.registry.listSeatsByPerson(
-    next.id,
-    toLocalDate(deps.clock.now()),
-  );
-  const ineligibility = findRoleIneligibility(next, values.name, successorSeats, target);
-  if (ineligibility) {
-    const email = ineligibilityMessages[pageContext.language][ineligibility.reason](
-      ineligibility.name,
-    );
-    return htmlReply(HandOverPage({ ...pageProps, form: withErrors(parsed, { email }) }), 422);
-  }
-  const { signsAs, reason = "" } = values;
-  if (needsApproval) {
-    const formVersion = form.get("shown") ?? "";
-    const proposalInput = {
-      by,
-      seat,
-      leaving: holding.person,
-      next,
-      signsAs,
-      reason,
-      formVersion,
-    };
-    const proposed = await proposeChange(deps, proposalInput);
-    return proposed.outcome === "proposed"
-      ? seeOther(`${routes.registry()}?proposed=${proposed.proposal.id}#proposals`)
-      : htmlReply(HandOverPage({ ...pageProps, form: parsed, approvers: [] }), 409);
-  }
-  const givenBy = [viewer.person.id];
-  const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
-  const audit = { actor: actorFromSeat(administrator), givenBy, occasion };
-  await handOverSeat(deps, { holding, next, signsAs, ...audit });
-  return finishHandOver(deps, { seat, from: holding.person, next, by: viewer.person.id });
+  return serveForm(request, {
+    form: definition,
+    defaults: { from: people.length === 1 ? people[0]?.id : undefined },
+    render: (state) => HandOverPage({ ...pageProps, form: state }),
+    save: async (values, posted) => {
+      const holding = holders.find(({ person }) => person.id === values.from);
+      if (!holding) return { errors: {} };
+      const next = await findOrBuildPerson(deps, values);
+      const target = { organisation, roles: [seat.role] };
+      const successorSeats = await deps.registry.listSeatsByPerson(
+        next.id,
+        toLocalDate(deps.clock.now()),
+      );
+      const ineligibility = findRoleIneligibility(next, values.name, successorSeats, target);
+      if (ineligibility) {
+        const explain = ineligibilityMessages[pageContext.language][ineligibility.reason];
+        return { errors: { email: explain(ineligibility.name) } };
+      }
+      const { signsAs, reason = "" } = values;
+      if (needsApproval) {
+        const formVersion = form.get("shown") ?? "";
+        const proposalInput = {
+          by,
+          seat,
+          leaving: holding.person,
+          next,
+          signsAs,
+          reason,
+          formVersion,
+        };
+        const proposed = await proposeChange(deps, proposalInput);
+        return proposed.outcome === "proposed"
+          ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
+          : htmlReply(HandOverPage({ ...pageProps, form: posted, approvers: [] }), 409);
+      }
+      const givenBy = [viewer.person.id];
+      const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
+      const audit = { actor: actorFromSeat(administrator), givenBy, occasion };
+      await handOverSeat(deps, { holding, next, signsAs, ...audit });
+      return finishHandOver(deps, { seat, from: holding.person, next, by: viewer.person.id });
+    },
+  });
 }
 
 /**

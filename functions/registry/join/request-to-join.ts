@@ -3,18 +3,14 @@ import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import {
-  type FieldInput,
-  type StateOf,
-  withErrors,
-  carryInput,
-} from "../../platform/forms/form.rules.ts";
+import { type FieldInput, carryInput } from "../../platform/forms/form.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
 import { sendVerificationCode } from "../../auth/verify-email.ts";
@@ -43,39 +39,38 @@ export async function requestToJoin(
   request: PageRequest,
 ): Promise<Reply> {
   const { pageContext, method, form } = request;
-  const definition = joinForm(pageContext.language, await listJoinableProvinces(deps));
-  const show = (state: StateOf<typeof joinForm>, status = 200) =>
-    htmlReply(JoinPage({ pageContext, form: state }), status);
-  if (method === "GET") {
-    const reply = await show(definition.blank(await loadPrefilledForm(deps, pageContext.viewer)));
-    return withBrowserCookie(request, deps.random, reply);
-  }
-  const parsed = definition.parse(form);
-  if (form.has("change")) return show({ ...parsed, errors: [] });
-  if (!parsed.values) return show(parsed, 422);
-  const { email } = parsed.values;
-  const joining = toJoinRequest(parsed.values);
-  const verification = { email, returnTo: routes.nominations(), joining };
-  const codeRequest = await sendVerificationCode(
-    deps,
-    "join",
-    request,
-    verification,
-    (id, expires) => joinCodeMail(id, email, { publicUrl: deps.publicUrl, expires }),
-  );
-  if (codeRequest.outcome !== "sent") {
-    const message = verifyEmailMessages[pageContext.language].errors[codeRequest.outcome];
-    return show(withErrors(parsed, { email: message }), codeRequest.status);
-  }
-  const codePageContext = { ...pageContext, path: joinPaths.code };
-  const reply = await htmlReply(
-    VerifyEmailPage({
-      pageContext: codePageContext,
-      paths: joinPaths,
-      formInput: { ...carryInput(parsed), email },
-    }),
-  );
-  return { ...reply, cookies: codeRequest.cookies };
+  const reply = await serveForm(request, {
+    form: joinForm(pageContext.language, await listJoinableProvinces(deps)),
+    defaults: method === "GET" ? await loadPrefilledForm(deps, pageContext.viewer) : undefined,
+    isGoingBack: form.has("change"),
+    render: (state) => JoinPage({ pageContext, form: state }),
+    save: async (values, posted) => {
+      const { email } = values;
+      const joining = toJoinRequest(values);
+      const verification = { email, returnTo: routes.nominations(), joining };
+      const codeRequest = await sendVerificationCode(
+        deps,
+        "join",
+        request,
+        verification,
+        (id, expires) => joinCodeMail(id, email, { publicUrl: deps.publicUrl, expires }),
+      );
+      if (codeRequest.outcome !== "sent") {
+        const message = verifyEmailMessages[pageContext.language].errors[codeRequest.outcome];
+        return { errors: { email: message }, status: codeRequest.status };
+      }
+      const codePageContext = { ...pageContext, path: joinPaths.code };
+      const codePage = await htmlReply(
+        VerifyEmailPage({
+          pageContext: codePageContext,
+          paths: joinPaths,
+          formInput: { ...carryInput(posted), email },
+        }),
+      );
+      return { ...codePage, cookies: codeRequest.cookies };
+    },
+  });
+  return method === "GET" ? withBrowserCookie(request, deps.random, reply) : reply;
 }
 
 /** Lists the provinces that currently have an alliance, which can confirm join requests. */

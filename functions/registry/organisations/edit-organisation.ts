@@ -2,19 +2,17 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
-import {
-  type DuplicateUnit,
-  isRegistrationNumber,
-} from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { type FieldMessages, withErrors } from "../../platform/forms/form.rules.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { withErrors } from "../../platform/forms/form.rules.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {
@@ -44,8 +42,9 @@ type EditOrganisationDeps = DepsFrom<typeof dependencies>;
  */
 export function editOrganisation(
   deps: EditOrganisationDeps,
-  { pageContext, viewer, method, params, query, form }: SignedInRequest,
+  request: SignedInRequest,
 ): Promise<Reply> {
+  const { pageContext, viewer, method, params, query } = request;
   return retryOnConflict(async () => {
     const { registry } = deps;
     const id = params["organisation"] ?? "new";
@@ -62,7 +61,6 @@ export function editOrganisation(
         ? undefined
         : await registry.findOrganisation(existing.mergedInto);
     const pageProps = { pageContext, existing, people };
-    const definition = organisationForm(pageContext.language, provinces, existing);
     const stored = existing && {
       name: existing.name,
       registrationNumber: existing.registrationNumber,
@@ -70,72 +68,76 @@ export function editOrganisation(
       until: existing.until,
       heir: previousSuccessor?.name,
     };
-    if (method === "GET") {
-      const notice = (["added", "appointed", "ended", "kept"] as const).find(
-        (value) => value === query.get("said"),
-      );
-      const form = stored
-        ? definition.edit(stored)
-        : definition.blank({
-            kind: "cooperative",
-            province: provinces.length === 1 ? provinces[0] : undefined,
-          });
-      return htmlReply(OrganisationPage({ ...pageProps, notice, form }));
-    }
-    if (existing && !isEditableOrganisation(existing))
+    if (method === "POST" && existing && !isEditableOrganisation(existing))
       throw new Forbidden(
         `Organisation ${existing.id} is of a kind that cannot be edited on this page`,
       );
-    const parsed = definition.parse(form, stored);
-    const refuse = (found: FieldMessages<typeof parsed.fields>, duplicate?: DuplicateUnit) =>
-      htmlReply(
-        OrganisationPage({ ...pageProps, form: withErrors(parsed, found), duplicate }),
-        parsed.status,
-      );
-    if (!parsed.values) return refuse({});
-
-    const { errors } = organisationMessages[pageContext.language];
-    const today = toLocalDate(deps.clock.now());
-    const { reason = "", heir: successorQuery = "" } = parsed.values;
-    const details = toOrganisationDetails(parsed.values, existing);
-    const { organisation, isAlreadyAdded } = existing
-      ? { organisation: applyCorrection(existing, details), isAlreadyAdded: false }
-      : await buildOrganisation(deps, details, today);
-    if (isAlreadyAdded)
-      return seeOther(`${routes.registryOrganisation(organisation.id)}?said=added`);
-    const keepsIdentity =
-      existing?.name === organisation.name &&
-      existing.registrationNumber === organisation.registrationNumber &&
-      existing.until === undefined;
-    const [duplicate] = keepsIdentity ? [] : await listDuplicateUnits(deps, organisation, today);
-    if (duplicate?.by === "number")
-      return refuse({ registrationNumber: errors.numberTaken }, duplicate);
-    if (duplicate && !parsed.values.distinct && organisation.until === undefined)
-      return refuse({ name: errors.taken }, duplicate);
-    const successor = await findSuccessor(deps, {
-      organisation,
-      successorQuery,
-      today,
-      previousSuccessor,
-    });
-    if (successorQuery !== "" && !successor) return refuse({ heir: errors.heir });
-    if (organisation.until !== undefined && (await hasNominationsInProgress(deps, organisation.id)))
-      return refuse({ until: errors.busy });
-    const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
-    // A resubmitted correction changes nothing, so nothing is written.
-    if (!existing || canonicalJson(organisations[0] ?? {}) !== canonicalJson(existing))
-      await registry.saveEdit(
-        { organisations },
-        {
-          kind: existing ? "corrected" : "added",
-          precondition: assertUnchanged(existing, () => registry.findOrganisation(organisation.id)),
-          actor: managerActor(viewer),
-          facts: { name: organisation.name, organisation: organisation.id, reason },
-        },
-      );
-    return seeOther(
-      `${routes.registryOrganisation(organisation.id)}?said=${existing ? "kept" : "added"}`,
+    const notice = (["added", "appointed", "ended", "kept"] as const).find(
+      (value) => method === "GET" && value === query.get("said"),
     );
+    const province = provinces.length === 1 ? provinces[0] : undefined;
+    return serveForm(request, {
+      form: organisationForm(pageContext.language, provinces, existing),
+      stored,
+      defaults: stored ? undefined : { kind: "cooperative", province },
+      render: (form) => OrganisationPage({ ...pageProps, notice, form }),
+      save: async (values, posted) => {
+        const { errors } = organisationMessages[pageContext.language];
+        const today = toLocalDate(deps.clock.now());
+        const { reason = "", heir: successorQuery = "" } = values;
+        const details = toOrganisationDetails(values, existing);
+        const { organisation, isAlreadyAdded } = existing
+          ? { organisation: applyCorrection(existing, details), isAlreadyAdded: false }
+          : await buildOrganisation(deps, details, today);
+        if (isAlreadyAdded) return `${routes.registryOrganisation(organisation.id)}?said=added`;
+        const keepsIdentity =
+          existing?.name === organisation.name &&
+          existing.registrationNumber === organisation.registrationNumber &&
+          existing.until === undefined;
+        const [duplicate] = keepsIdentity
+          ? []
+          : await listDuplicateUnits(deps, organisation, today);
+        if (
+          duplicate &&
+          (duplicate.by === "number" || (!values.distinct && organisation.until === undefined))
+        ) {
+          const form = withErrors(
+            posted,
+            duplicate.by === "number"
+              ? { registrationNumber: errors.numberTaken }
+              : { name: errors.taken },
+          );
+          return htmlReply(OrganisationPage({ ...pageProps, form, duplicate }), 422);
+        }
+        const successor = await findSuccessor(deps, {
+          organisation,
+          successorQuery,
+          today,
+          previousSuccessor,
+        });
+        if (successorQuery !== "" && !successor) return { errors: { heir: errors.heir } };
+        if (
+          organisation.until !== undefined &&
+          (await hasNominationsInProgress(deps, organisation.id))
+        )
+          return { errors: { until: errors.busy } };
+        const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
+        // A resubmitted correction changes nothing, so nothing is written.
+        if (!existing || canonicalJson(organisations[0] ?? {}) !== canonicalJson(existing))
+          await registry.saveEdit(
+            { organisations },
+            {
+              kind: existing ? "corrected" : "added",
+              precondition: assertUnchanged(existing, () =>
+                registry.findOrganisation(organisation.id),
+              ),
+              actor: managerActor(viewer),
+              facts: { name: organisation.name, organisation: organisation.id, reason },
+            },
+          );
+        return `${routes.registryOrganisation(organisation.id)}?said=${existing ? "kept" : "added"}`;
+      },
+    });
   });
 }
 

@@ -4,14 +4,14 @@ import { isDecidingRole } from "../../../schemas/rules/registry/seat-log.rules.t
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import { withErrors } from "../../platform/forms/form.rules.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
-import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
+import type { Reply } from "../../platform/reply.ts";
 import { assignRoles } from "../seats/assign-roles.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
 import { findRoleIneligibility, type RoleIneligibility } from "../seats/ineligibility.rules.ts";
@@ -48,15 +48,12 @@ type StandInDeps = DepsFrom<typeof dependencies>;
  * Names a stand-in, who holds a seat beside its holder for the dates of an absence. A deciding seat
  * needs a second approval. Submitting the form twice names one stand-in.
  */
-export async function nameStandIn(
-  deps: StandInDeps,
-  { pageContext, viewer, method, query, form }: SignedInRequest,
-): Promise<Reply> {
+export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, viewer, query } = request;
   const { language } = pageContext;
   const today = toLocalDate(deps.clock.now());
   const seats = listCoveredSeats(viewer.seats);
   const described = await mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today));
-  const definition = standInForm(language, described, today);
   const props = {
     pageContext,
     hasSeats: seats.length > 0,
@@ -65,19 +62,20 @@ export async function nameStandIn(
     current: described.flatMap(({ standIns }) => standIns),
     notice: (["named", "proposed"] as const).find((said) => said === query.get("said")),
   };
-  if (method === "GET")
-    return htmlReply(
-      StandInPage({ ...props, form: definition.blank({ seat: query.get("seat") ?? undefined }) }),
-    );
-  const posted = definition.parse(form);
-  const seat = seats.find((one) => seatKey(one) === posted.values?.seat);
-  if (!posted.values || !seat) return htmlReply(StandInPage({ ...props, form: posted }), 422);
-  const outcome = await appointStandIn(deps, viewer.person, seat, posted.values);
-  if (outcome === "done" || outcome === "proposed")
-    return seeOther(`${routes.standIn()}?said=${outcome === "done" ? "named" : outcome}`);
-  const message = standInMessages[language].errors[outcome];
-  const errors = outcome === "term" ? { until: message } : { email: message };
-  return htmlReply(StandInPage({ ...props, form: withErrors(posted, errors) }), 422);
+  return serveForm(request, {
+    form: standInForm(language, described, today),
+    defaults: { seat: query.get("seat") ?? undefined },
+    render: (form) => StandInPage({ ...props, form }),
+    save: async (values) => {
+      const seat = seats.find((one) => seatKey(one) === values.seat);
+      if (!seat) return { errors: {} };
+      const outcome = await appointStandIn(deps, viewer.person, seat, values);
+      if (outcome === "done" || outcome === "proposed")
+        return `${routes.standIn()}?said=${outcome === "done" ? "named" : outcome}`;
+      const message = standInMessages[language].errors[outcome];
+      return { errors: outcome === "term" ? { until: message } : { email: message } };
+    },
+  });
 }
 
 /** Loads a seat's label and its current and future stand-ins. */

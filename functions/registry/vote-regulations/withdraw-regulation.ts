@@ -1,6 +1,7 @@
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -31,8 +32,9 @@ const dependencies = [
  */
 export async function withdrawRegulation(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer, seat, method, params, form }: AuthorisedRequest,
+  request: AuthorisedRequest,
 ): Promise<Reply> {
+  const { pageContext, viewer, seat, method, params, form } = request;
   const { registry, clock, mailer, seatChanges } = deps;
   const found = await findRegulation(deps, params["regulation"] ?? "");
   // The form was resubmitted and the regulation is already withdrawn.
@@ -49,45 +51,47 @@ export async function withdrawRegulation(
     inForce: inForce === true,
     form: definition.blank({ reason: form.get("reason") ?? "" }),
   };
-  if (method === "GET") return htmlReply(WithdrawRegulationPage(pageProps));
-  if (inForce) return htmlReply(WithdrawRegulationPage(pageProps), 409);
-  const parsed = definition.parse(form);
-  if (!parsed.values) return htmlReply(WithdrawRegulationPage({ ...pageProps, form: parsed }), 422);
-  const { reason } = parsed.values;
-  const blockingSessions = await findSessionsUsing(deps, regulation);
-  if (blockingSessions.length > 0)
-    return htmlReply(WithdrawRegulationPage({ ...pageProps, blockingSessions }), 409);
+  if (inForce && method === "POST") return htmlReply(WithdrawRegulationPage(pageProps), 409);
+  return serveForm(request, {
+    form: definition,
+    render: (state) => WithdrawRegulationPage({ ...pageProps, form: state }),
+    save: async ({ reason }) => {
+      const blockingSessions = await findSessionsUsing(deps, regulation);
+      if (blockingSessions.length > 0)
+        return htmlReply(WithdrawRegulationPage({ ...pageProps, blockingSessions }), 409);
 
-  const { by, answer } = proposal;
-  const ids = [by.personId, ...(answer ? [answer.by.personId] : [])];
-  const recipients = await registry.findPeople(ids);
-  const { id: personId, name } = viewer.person;
-  const mails = recipients.map((recipient) =>
-    regulationWithdrawnMail({ proposal }, reason, recipient, name),
-  );
-  const actor = actorFromSeat(seat);
-  const { regulates = "", ...facts } = regulationLogFacts(regulation);
-  if (answer) {
-    const withdrawn = { ...regulation, withdrawn: true } as const;
-    await registry.saveRegulation(withdrawn, {
-      actor,
-      facts: { ...facts, regulates, reason },
-      mails,
-    });
-  } else {
-    const at = clock.now();
-    const refused = { given: "refused", by: { personId, name }, at } as const;
-    const event = { kind: "withdrawn", at, actor, facts: { regulates, reason } } as const;
-    try {
-      await seatChanges.save({ ...proposal, answer: refused }, event, mails);
-    } catch (error) {
-      // The proposal was answered concurrently; the registry page shows the outcome.
-      if (!(error instanceof StaleWrite)) throw error;
-      return seeOther(`${routes.registry()}#regulations`);
-    }
-  }
-  await mailer.send(...mails);
-  return seeOther(`${routes.registry()}?said=withdrawn`);
+      const { by, answer } = proposal;
+      const ids = [by.personId, ...(answer ? [answer.by.personId] : [])];
+      const recipients = await registry.findPeople(ids);
+      const { id: personId, name } = viewer.person;
+      const mails = recipients.map((recipient) =>
+        regulationWithdrawnMail({ proposal }, reason, recipient, name),
+      );
+      const actor = actorFromSeat(seat);
+      const { regulates = "", ...facts } = regulationLogFacts(regulation);
+      if (answer) {
+        const withdrawn = { ...regulation, withdrawn: true } as const;
+        await registry.saveRegulation(withdrawn, {
+          actor,
+          facts: { ...facts, regulates, reason },
+          mails,
+        });
+      } else {
+        const at = clock.now();
+        const refused = { given: "refused", by: { personId, name }, at } as const;
+        const event = { kind: "withdrawn", at, actor, facts: { regulates, reason } } as const;
+        try {
+          await seatChanges.save({ ...proposal, answer: refused }, event, mails);
+        } catch (error) {
+          // The proposal was answered concurrently; the registry page shows the outcome.
+          if (!(error instanceof StaleWrite)) throw error;
+          return `${routes.registry()}#regulations`;
+        }
+      }
+      await mailer.send(...mails);
+      return `${routes.registry()}?said=withdrawn`;
+    },
+  });
 }
 
 /** Finds an approved regulation by its own id, or an unapproved one by its proposal's id. */

@@ -1,18 +1,18 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { ReceiptFormPage, ReceiptStatusPage } from "./receipts.page.tsx";
+import { ReceiptFormPage, ReceiptStatusPage, receiptForm } from "./receipts.page.tsx";
 import {
   parseSessionId,
   getReceiptStatus,
   type ReceiptStatus,
   receiptRounds,
 } from "./receipts.rules.ts";
-import { receiptForm } from "./receipt-form.rules.ts";
 
 type ReceiptRequest = Pick<PageRequest, "method" | "pageContext" | "query" | "form">;
 
@@ -24,24 +24,23 @@ const dependencies = [providers.ballotBoxes, providers.ballotEncryptor, provider
  */
 export async function checkReceipt(
   deps: DepsFrom<typeof dependencies>,
-  { method, pageContext, query, form }: ReceiptRequest,
+  request: ReceiptRequest,
 ): Promise<Reply> {
-  const named = (method === "POST" ? form : query).get("session") ?? "";
+  const { method, pageContext, query } = request;
+  const named = (method === "POST" ? request.form : query).get("session") ?? "";
   const id = parseSessionId(named);
   const session = id === undefined ? undefined : await deps.sessions.find(id);
-  const definition = receiptForm(pageContext.language);
-  if (method === "GET")
-    return htmlReply(
-      ReceiptFormPage({ pageContext, session, form: definition.blank({ session: named }) }),
-    );
-  const parsed = definition.parse(form);
-  if (!parsed.values)
-    return htmlReply(ReceiptFormPage({ pageContext, session, form: parsed }), 422);
-  const result = await lookUpReceipt(deps, parsed.values.session, session, parsed.values.receipt);
-  if (!session || result.status === "unknown") {
-    return htmlReply(ReceiptFormPage({ pageContext, session, form: parsed, unknown: true }), 404);
-  }
-  return htmlReply(ReceiptStatusPage({ pageContext, session, result }));
+  return serveForm(request, {
+    form: receiptForm(pageContext.language),
+    defaults: { session: named },
+    render: (form) => ReceiptFormPage({ pageContext, session, form }),
+    save: async (values, form) => {
+      const result = await lookUpReceipt(deps, values.session, session, values.receipt);
+      return session && result.status !== "unknown"
+        ? htmlReply(ReceiptStatusPage({ pageContext, session, result }))
+        : htmlReply(ReceiptFormPage({ pageContext, session, form, unknown: true }), 404);
+    },
+  });
 }
 
 /**

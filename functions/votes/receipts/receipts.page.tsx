@@ -1,3 +1,4 @@
+import type { Language } from "../../../schemas/primitives.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
@@ -7,14 +8,42 @@ import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { StateOf } from "../../platform/forms/form.rules.ts";
+import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
 import { voteMessages } from "../session/votes.messages.ts";
-import type { receiptForm } from "./receipt-form.rules.ts";
-import type { ReceiptStatus } from "./receipts.rules.ts";
+import { type ReceiptStatus, parseReceipt, parseSessionId } from "./receipts.rules.ts";
 import { receiptMessages } from "../results/receipts.messages.ts";
+
+const readCode =
+  (parse: (text: string) => string | undefined, error: string): FieldDefinition<string>["read"] =>
+  (input, name) => {
+    const value = parse(input.get(name) ?? "");
+    return value === undefined ? { error } : { value };
+  };
+
+/** The form on which a voter looks up a receipt. */
+export const receiptForm = (language: Language) => {
+  const messages = receiptMessages[language];
+  return defineForm(language, {
+    session: {
+      control: { kind: "text", label: messages.sessionCode, hint: messages.sessionHint },
+      read: readCode(parseSessionId, messages.sessionWrong),
+    },
+    receipt: {
+      control: {
+        kind: "text",
+        label: messages.receipt,
+        hint: messages.receiptHint,
+        width: "medium",
+        autocomplete: "off",
+      },
+      read: readCode(parseReceipt, messages.receiptWrong),
+    },
+  });
+};
 
 type Props = {
   readonly pageContext: PageContext;

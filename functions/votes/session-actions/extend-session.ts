@@ -1,13 +1,14 @@
 import { Instant } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { addSeconds, toLocalDate, secondsBetween } from "../../../schemas/values/dates.ts";
 import { nextWorkingTime } from "../../../schemas/values/working-days.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeClosingTime } from "../session/update-session.ts";
@@ -34,8 +35,9 @@ const dependencies = [
  */
 export async function extendSessionRoute(
   deps: DepsFrom<typeof dependencies>,
-  { method, params, form, pageContext, viewer }: ActionRequest,
+  request: ActionRequest,
 ): Promise<Reply> {
+  const { params, pageContext, viewer } = request;
   const session = await loadManagedSession(deps, viewer, params["id"]);
   const { closesAt: from } = session;
   const showRefusal = () =>
@@ -48,26 +50,26 @@ export async function extendSessionRoute(
       409,
     );
   if (session.state !== "open") return showRefusal();
-  const shownClosesAt = Instant.safeParse(form.get("from")).data ?? from;
-  const definition = extendSessionForm(pageContext.language, shownClosesAt, session.opensAt);
+  const shownClosesAt = Instant.safeParse(request.form.get("from")).data ?? from;
   const props = { pageContext, session, from };
-  if (method === "GET") {
-    const date = toLocalDate(nextWorkingTime(addSeconds(from, defaultExtensionDays * 86_400)));
-    return htmlReply(
-      ExtendSessionPage({ ...props, form: definition.blank({ date, time: "17:00" }) }),
-    );
-  }
-  const parsed = definition.parse(form);
-  const to = parsed.values && parseVietnamDateTime(parsed.values.date, parsed.values.time);
-  if (to === undefined) return htmlReply(ExtendSessionPage({ ...props, form: parsed }), 422);
-  switch (await extendSession(deps, session, viewer.person.id, shownClosesAt, to)) {
-    case "extended":
-      return seeOther(`${routes.session(session.id)}?said=extend`);
-    case "changed":
-      return htmlReply(ExtendSessionPage({ ...props, form: parsed, changed: true }), 409);
-    case "counted":
-      return showRefusal();
-  }
+  const date = toLocalDate(nextWorkingTime(addSeconds(from, defaultExtensionDays * 86_400)));
+  return serveForm(request, {
+    form: extendSessionForm(pageContext.language, shownClosesAt, session.opensAt),
+    defaults: { date, time: "17:00" },
+    render: (form) => ExtendSessionPage({ ...props, form }),
+    save: async (values, form) => {
+      const to = parseVietnamDateTime(values.date, values.time);
+      if (to === undefined) return { errors: {} };
+      switch (await extendSession(deps, session, viewer.person.id, shownClosesAt, to)) {
+        case "extended":
+          return `${routes.session(session.id)}?said=extend`;
+        case "changed":
+          return htmlReply(ExtendSessionPage({ ...props, form, changed: true }), 409);
+        case "counted":
+          return showRefusal();
+      }
+    },
+  });
 }
 
 /**
