@@ -20,7 +20,7 @@ export const awsOnlyMetrics: readonly MetricName[] = ["DeadLetters", "BounceRate
 
 /** One figure of the CloudWatch dashboard and of `/_local`, with its alarm if it has one. */
 export type Monitor = {
-  /** Also names the alarm, and its runbook entry in infra/aws/README.md. */
+  /** Also names the alarm, and its runbook entry in infra/aws/constructs/README.md. */
   readonly name: string;
   readonly description: string;
   /** The description in Vietnamese, for `/_local`. */

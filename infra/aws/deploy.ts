@@ -197,7 +197,7 @@ async function reportOnSite(): Promise<void> {
     : ["The stack has no output ApiEndpoint."];
   if (failures.length > 0) {
     exitWithError(
-      "The stack is deployed, but its check failed. The runbook is under Alarms in infra/aws/README.md.",
+      "The stack is deployed, but its check failed. The runbook is in infra/aws/constructs/README.md.",
       ...failures.map((failure) => `- ${failure}`),
     );
   }

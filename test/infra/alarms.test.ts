@@ -115,7 +115,10 @@ describe("alarms", () => {
 });
 
 describe("the runbook", () => {
-  const readme = readFileSync(new URL("../../infra/aws/README.md", import.meta.url), "utf8");
+  const readme = readFileSync(
+    new URL("../../infra/aws/constructs/README.md", import.meta.url),
+    "utf8",
+  );
   const entries = readme.split("\n").flatMap((line) => /^\|([^|]+)\|/u.exec(line)?.[1] ?? []);
 
   it.each([...alarms.map(({ id }) => id.replace("Alarms", "")), ...failureMetrics])(

@@ -88,7 +88,7 @@ export class Alarms extends Construct {
     if (!condition) return [];
     const isThreshold = "above" in condition;
     const alarm = new Alarm(this, name, {
-      alarmDescription: `Suy Ton: ${description}: ${isThreshold ? `above ${condition.above}` : "none"}. See ${name} in the runbook, infra/aws/README.md.`,
+      alarmDescription: `Suy Ton: ${description}: ${isThreshold ? `above ${condition.above}` : "none"}. See ${name} in the runbook, infra/aws/constructs/README.md.`,
       metric,
       ...(isThreshold
         ? {
