@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { WebhookPayload } from "../../schemas/messaging/webhook.ts";
+import { routes } from "../../schemas/routes/routes.ts";
 import { ApiProblem } from "../platform/http/problem-details.ts";
 import { type Operation, defineOperation } from "./operation.ts";
 
@@ -27,8 +28,6 @@ export const describeApi = ({ operations, cookie }: DescribeApiOptions) =>
     act: () => Promise.resolve(buildOpenApiDocument(operations(), cookie)),
   });
 
-const apiBasePath = "/api/v1";
-
 /** Builds the OpenAPI 3.1 document from the same zod schemas that validate the responses. */
 const buildOpenApiDocument = (operations: readonly Operation[], cookie: string) => ({
   openapi: "3.1.0",
@@ -38,7 +37,7 @@ const buildOpenApiDocument = (operations: readonly Operation[], cookie: string) 
     description:
       "A read-only API. Signed-in users authenticate with the website's session cookie and can read the same data as on the website. An administrator can register webhooks that are called when a nomination's status changes.",
   },
-  servers: [{ url: apiBasePath }],
+  servers: [{ url: routes.api() }],
   paths: buildPaths(operations),
   webhooks: { nominationMoved: nominationMovedWebhook },
   components: {

@@ -2,6 +2,7 @@ import * as z from "zod";
 import type { AmendmentSummary } from "../../schemas/decision.ts";
 import type { NominationEvent } from "../../schemas/nominations/event.ts";
 import { Id, Language } from "../../schemas/primitives.ts";
+import { routes } from "../../schemas/routes/routes.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import { findOwnerSeat } from "../platform/pure/permissions.ts";
 import { findDossierGaps } from "../nominations/dossier/checklist.rules.ts";
@@ -9,7 +10,6 @@ import { loadNominationStatus } from "../nominations/status/load-status.ts";
 import type { NominationStatus } from "../nominations/status/status.rules.ts";
 import {
   formatDecisionNumber,
-  verifyPath,
   yearOf,
 } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import type { NominationTimelineEntry } from "../nominations/status/timeline.rules.ts";
@@ -99,5 +99,5 @@ const toRelatedDecision = ({ act, number, date }: AmendmentSummary) => ({
   act,
   date,
   number: formatDecisionNumber(number),
-  path: verifyPath(number, yearOf(date)),
+  path: routes.verifyDecision(number, yearOf(date)),
 });

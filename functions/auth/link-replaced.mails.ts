@@ -1,6 +1,7 @@
 import type { Link } from "../../schemas/auth/link.ts";
 import { linkTokenPlaceholder, type Mail } from "../../schemas/messaging/mail.ts";
 import type { Person } from "../../schemas/registry/registry.ts";
+import { linkRoutes } from "../../schemas/routes/link-routes.ts";
 import { renderMailBody } from "../platform/mails/mail-body.ts";
 import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 
@@ -24,7 +25,7 @@ export const buildLinkReplacedMail = (
     {
       kind: "button",
       label: "Mở bằng đường dẫn mới",
-      url: `${publicUrl}/${link.purpose}/${linkTokenPlaceholder}`,
+      url: `${publicUrl}${linkRoutes[link.purpose](linkTokenPlaceholder)}`,
     },
   ]),
   about: [],

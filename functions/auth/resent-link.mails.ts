@@ -1,6 +1,7 @@
 import { type Link, copyLink } from "../../schemas/auth/link.ts";
 import { linkTokenPlaceholder, type Mail } from "../../schemas/messaging/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
+import { linkRoutes } from "../../schemas/routes/link-routes.ts";
 import { formatDateTime } from "../../schemas/values/dates.ts";
 import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 
@@ -35,7 +36,7 @@ export const resentLinkMail = (
     {
       kind: "button",
       label: "Mở để làm tiếp",
-      url: `${publicUrl}/${link.purpose}/${linkTokenPlaceholder}`,
+      url: `${publicUrl}${linkRoutes[link.purpose](linkTokenPlaceholder)}`,
     },
     paragraph(
       "Đường dẫn này chỉ dành riêng cho ông/bà và không cần đăng nhập. Việc đã làm xong thì không cần làm lại.",

@@ -1,5 +1,6 @@
 import type { Webhook } from "../../../schemas/messaging/webhook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
@@ -62,9 +63,9 @@ export const HooksPage = ({ pageContext, hooks, notice, failureReason = "", form
       <section aria-labelledby="new">
         <h2 id="new">{messages.newTitle}</h2>
         <ConfirmStep
-          action="/registry/hooks"
+          action={routes.registryHooks()}
           submitLabel={messages.add}
-          back={{ href: "/registry", label: messages.back }}
+          back={{ href: routes.registry(), label: messages.back }}
         >
           <FormFields form={form} />
         </ConfirmStep>
@@ -110,7 +111,7 @@ type HookActionFormProps = {
 const HookActionForm = ({ hook, kind, act }: HookActionFormProps) => {
   const pageContext = usePageContext();
   return (
-    <form method="post" action="/registry/hooks" class="acts">
+    <form method="post" action={routes.registryHooks()} class="acts">
       <CsrfField />
       <input type="hidden" name="hook" value={hook.id} />
       <Button kind={kind} name="act" value={act}>

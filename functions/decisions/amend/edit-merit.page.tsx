@@ -45,7 +45,6 @@ export const EditMeritPage = ({ pageContext, decision, awardee, form }: Props) =
   const messages = editMeritMessages[language];
   const { nominationId, nominee, merit: stored = "" } = awardee;
   const isOpen = decision.state === "waiting";
-  const decisionPath = routes.decision(decision.id);
   return (
     <Layout pageContext={pageContext} title={messages.title}>
       <FormProblems form={form} />
@@ -55,12 +54,15 @@ export const EditMeritPage = ({ pageContext, decision, awardee, form }: Props) =
         </Notice>
       )}
       <PageHead title={messages.title} caption={nominee.name} lead={messages.lead} />
-      <Form form={form} action={`${decisionPath}/amend/merit?nomination=${nominationId}`}>
+      <Form
+        form={form}
+        action={`${routes.decisionAmendment(decision.id, "merit")}?nomination=${nominationId}`}
+      >
         <input type="hidden" name="seen" value={stored} />
         <FormFields form={form} />
         <div class="acts">
           {isOpen && <Button>{messages.save}</Button>}
-          <a href={decisionPath}>{messages.back}</a>
+          <a href={routes.decision(decision.id)}>{messages.back}</a>
         </div>
       </Form>
     </Layout>

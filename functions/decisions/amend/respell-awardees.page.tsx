@@ -1,3 +1,4 @@
+import { routes } from "../../../schemas/routes/routes.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
@@ -7,22 +8,22 @@ import { spellingMessages } from "../document/spelling.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
-  readonly decisionPath: string;
+  readonly decisionId: string;
   readonly form: FormState;
 };
 
 /** Renders the desk's form for the parts of awardees' lines that cannot be printed. */
-export const RespellAwardeesPage = ({ pageContext, decisionPath, form }: Props) => {
+export const RespellAwardeesPage = ({ pageContext, decisionId, form }: Props) => {
   const messages = spellingMessages[pageContext.language];
   return (
     <Layout pageContext={pageContext} title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead} />
-      <Form form={form} action={`${decisionPath}/amend/spelling`}>
+      <Form form={form} action={routes.decisionAmendment(decisionId, "spelling")}>
         <FormFields form={form} />
         <div class="acts">
           <Button>{messages.save}</Button>
-          <a href={decisionPath}>{messages.back}</a>
+          <a href={routes.decision(decisionId)}>{messages.back}</a>
         </div>
       </Form>
     </Layout>

@@ -45,7 +45,7 @@ export function respellAwardees(
     return serveForm(request, {
       form: spellingForm(language, parts),
       defaults: parts,
-      render: (form) => RespellAwardeesPage({ pageContext, decisionPath, form }),
+      render: (form) => RespellAwardeesPage({ pageContext, decisionId: decision.id, form }),
       save: async (values) => {
         const change = { at: deps.clock.now(), by: actorFromSeat(seat) };
         const awardees = decision.awardees.map((awardee) =>

@@ -1,10 +1,10 @@
 import { type AmendmentSummary, type Decision, IssuedDocument } from "../../../schemas/decision.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import {
   formatDecisionNumber,
-  verifyPath,
   yearOf,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
@@ -145,7 +145,7 @@ async function attachSignedRecord(
   if (record) return { ...content, record };
   const { approval } = decision ?? {};
   if (!decision || !approval) return undefined;
-  const path = verifyPath(content.number, yearOf(content.date));
+  const path = routes.verifyDecision(content.number, yearOf(content.date));
   const publicUrl = (content.verifyUrl ?? "").slice(0, -path.length);
   const recomposed = await composeDecision({ registry, sessions, publicUrl }, decision, {
     signer: approval,

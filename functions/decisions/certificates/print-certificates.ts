@@ -1,5 +1,6 @@
 import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -31,7 +32,7 @@ export async function printCertificates(
   deps: DepsFrom<typeof dependencies>,
   { viewer, params, pageContext }: PrintRequest,
 ): Promise<Reply> {
-  const nomination = pagePathname(pageContext).startsWith("/nominations/")
+  const nomination = pagePathname(pageContext).startsWith(routes.nominations())
     ? await loadReadableNomination(deps, viewer, params["id"])
     : undefined;
   if (!nomination && !findDeskSeat(viewer))

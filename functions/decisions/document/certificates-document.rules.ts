@@ -6,10 +6,10 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import {
   decisionCode,
   formatDecisionNumber,
-  verifyPath,
   yearOf,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { normalisePersonName, stripTitles } from "../../../schemas/values/normalise-text.ts";
@@ -67,7 +67,7 @@ export const buildCertificatesDocument = (
     date,
     place: "Hà Nội",
     signature: signatureBlock(award, approval),
-    verifyUrl: `${publicUrl}${verifyPath(number, yearOf(date))}`,
+    verifyUrl: `${publicUrl}${routes.verifyDecision(number, yearOf(date))}`,
     words: {
       ...certificateMessages,
       title: certificateMessages.title(headline.award, formatDecisionNumber(number)),

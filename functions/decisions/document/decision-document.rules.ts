@@ -9,13 +9,10 @@ import type {
 } from "../../../schemas/documents/document.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, SeasonKind } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "../../nominations/letters/grant.rules.ts";
 import { proceduralLegalBases, type CouncilResult } from "../../nominations/letters/bases.rules.ts";
-import {
-  decisionCode,
-  verifyPath,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { decisionCode, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { buildAmendmentText } from "./amending-paper.rules.ts";
 import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 import { buildSignedRecord } from "../archive/signed-record.rules.ts";
@@ -84,7 +81,7 @@ const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
       ? {
           number,
           date,
-          verifyUrl: `${publicUrl}${verifyPath(number, yearOf(date))}`,
+          verifyUrl: `${publicUrl}${routes.verifyDecision(number, yearOf(date))}`,
           audit: {
             ...(tallyDigest !== undefined && { tally: tallyDigest }),
             ...(chainHead !== undefined && { chain: chainHead }),

@@ -1,11 +1,11 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Amendment } from "../../../schemas/decision.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import type { NominationMailContext } from "../../nominations/dossier/nomination.mails.ts";
 import {
   formatDecisionNumber,
-  verifyPath,
   yearOf,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatShortCitation } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
@@ -70,7 +70,7 @@ export const awardAmendedEmail = (
       {
         kind: "button",
         label: amendmentMessages.button,
-        url: `${publicUrl}${verifyPath(number, yearOf(date))}`,
+        url: `${publicUrl}${routes.verifyDecision(number, yearOf(date))}`,
       },
     ]),
     about: [nomination.id],

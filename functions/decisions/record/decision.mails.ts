@@ -8,7 +8,6 @@ import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import {
   formatDecisionNumber,
-  verifyPath,
   yearOf,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -130,7 +129,7 @@ export const decisionPublishedEmail = (facts: DecisionMailFacts, publicUrl: stri
       {
         kind: "button",
         label: messages.decided.button,
-        url: `${publicUrl}${verifyPath(number, yearOf(date))}`,
+        url: `${publicUrl}${routes.verifyDecision(number, yearOf(date))}`,
       },
       ...(isSigner ? [paragraph(messages.decided.wrong)] : []),
     ],

@@ -22,7 +22,6 @@ export const EvidenceCard = ({ decision, session }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = signMessages[language];
-  const path = pagePathname(pageContext);
   const results = session?.results.flatMap(publishedResults) ?? [];
   const count = `${decision.amends ? messages.concerned : messages.count}: ${formatAwardeeCount(decision.awardees, language)}`;
   const describeVotes = (nominationId: string) => {
@@ -38,7 +37,7 @@ export const EvidenceCard = ({ decision, session }: Props) => {
     <ul class="votes">
       {decision.awardees.map(({ nominationId, nominee }) => (
         <li>
-          <a href={`${path}/nominations/${nominationId}`} target="_blank">
+          <a href={`${pagePathname(pageContext)}/nominations/${nominationId}`} target="_blank">
             {nominee.name}
           </a>
           {describeVotes(nominationId)}
@@ -60,11 +59,11 @@ export const EvidenceCard = ({ decision, session }: Props) => {
       <ul class="other-actions">
         {session && (
           <li>
-            <a href={`${path}/minutes.pdf`}>{messages.minutes}</a>
+            <a href={`${pagePathname(pageContext)}/minutes.pdf`}>{messages.minutes}</a>
           </li>
         )}
         <li>
-          <a href={`${path}/draft.pdf`}>{messages.draft}</a>
+          <a href={`${pagePathname(pageContext)}/draft.pdf`}>{messages.draft}</a>
         </li>
       </ul>
     </div>

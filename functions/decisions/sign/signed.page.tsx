@@ -1,7 +1,10 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument, QrCodeShape } from "../../../schemas/documents/document.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import {
+  formatDecisionNumber,
+  yearOf,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { addSeconds, formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
@@ -39,7 +42,6 @@ export const DecisionSignedPage = (props: Props) => {
   const messages = signMessages[language];
   const labels = issuedMessages[language];
   const { number = 0, date = "", awardees, amendedBy = [] } = decision;
-  const { pathname } = new URL(issued.url);
   return (
     <Layout pageContext={pageContext} title={messages.issuedTitle} width="board">
       {amendedBy.length > 0 && <Notice kind="warning" title={messages.amendedSince} />}
@@ -53,10 +55,10 @@ export const DecisionSignedPage = (props: Props) => {
         ]}
         miniature={<DecisionText paper={issued.paper} withoutAppendix />}
       >
-        <ButtonLink href={`${pathname}/decision.pdf`} download>
+        <ButtonLink href={routes.verifyDecisionPdf(number, yearOf(date))} download>
           {messages.download}
         </ButtonLink>
-        <ButtonLink href={pathname} kind="secondary">
+        <ButtonLink href={routes.verifyDecision(number, yearOf(date))} kind="secondary">
           {labels.verify}
         </ButtonLink>
       </Ceremony>

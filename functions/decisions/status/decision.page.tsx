@@ -10,7 +10,6 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import {
   formatDecisionNumber,
-  verifyPath,
   yearOf,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -93,10 +92,12 @@ export const DecisionPage = (view: DecisionView) => {
       <DecisionSummary {...view} />
       {decision.file && decision.number !== undefined && decision.date !== undefined && (
         <div class="acts">
-          <ButtonLink href={`${publicPath(decision.number, decision.date)}/decision.pdf`}>
+          <ButtonLink href={routes.verifyDecisionPdf(decision.number, yearOf(decision.date))}>
             {messages.file}
           </ButtonLink>
-          <a href={publicPath(decision.number, decision.date)}>{messages.check}</a>
+          <a href={routes.verifyDecision(decision.number, yearOf(decision.date))}>
+            {messages.check}
+          </a>
         </div>
       )}
       <AwardeeTable {...view} />
@@ -108,8 +109,6 @@ export const DecisionPage = (view: DecisionView) => {
     </Layout>
   );
 };
-
-const publicPath = (number: number, date: string) => verifyPath(number, yearOf(date));
 
 const DecisionSummary = ({ pageContext, decision, signer }: DecisionView) => {
   const { language } = pageContext;

@@ -1,7 +1,7 @@
 import type { ProducedDocument } from "../../../schemas/documents/produced-document.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import {
   formatDecisionNumber,
-  verifyPath,
   yearOf,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { judgeCertificates, type RecognisedFile } from "./recognised-file.rules.ts";
@@ -27,7 +27,7 @@ export async function recogniseFile(
   const verified = await loadVerifiedDecision(deps, number, year, stored);
   const decision = {
     number: formatDecisionNumber(number),
-    path: verifyPath(number, year),
+    path: routes.verifyDecision(number, year),
     of: { number, year },
   };
   if (document.kind === "decision")

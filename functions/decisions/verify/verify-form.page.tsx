@@ -11,10 +11,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import {
-  formatDecisionNumber,
-  verifyPath,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { comparisonMessages } from "./comparison.messages.ts";
 import { RecognisedFileNotice } from "./recognised-file.page.tsx";
@@ -130,7 +127,7 @@ export const ChooseYearPage = ({ pageContext, number, years }: ChooseYearPagePro
         {years.map((year) => (
           <ButtonLink
             kind="secondary"
-            href={verifyPath(number, year)}
+            href={routes.verifyDecision(number, year)}
           >{`${messages.year} ${year}`}</ButtonLink>
         ))}
         <a href={routes.verify()}>{messages.again}</a>

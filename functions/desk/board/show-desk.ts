@@ -156,7 +156,7 @@ export async function showDesk(
         delayed: delayed.next !== undefined || query.has("delayed") ? delayed : undefined,
       },
       more: list.next === undefined ? undefined : deskUrl(query, list.next),
-      sheetHref: deskUrl(query, undefined).replace("/desk", "/desk/sheet.xlsx"),
+      sheetHref: deskUrl(query, undefined).replace(routes.desk(), routes.deskSheet()),
       first: cursor === undefined ? undefined : deskUrl(query, undefined),
       notice: parseNotice(query.get("said")),
       remindedBefore: earlierReminders,

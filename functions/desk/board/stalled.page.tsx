@@ -205,7 +205,7 @@ const listGroupActions = (props: GroupRowProps): readonly HelpAction[] => {
     returnTo: pageContext.path,
     now,
   });
-  const shared = actions.filter(({ href }) => !href?.startsWith("/desk/"));
+  const shared = actions.filter(({ href }) => !href?.startsWith(`${routes.desk()}/`));
   return group.length === 1 || shared.length === actions.length
     ? actions
     : [...shared, { name: "several", href: bulkUrl(group) }];

@@ -47,7 +47,7 @@ export const WithdrawNominationPage = ({ pageContext, nomination, blocker }: Pro
         lead={isDraft ? messages.discardLead : messages.withdrawLead}
       />
       <ConfirmStep
-        action={`${nominationPath}/withdraw`}
+        action={routes.nominationWithdraw(nomination.id)}
         submitLabel={isDraft ? messages.discardAct : messages.withdrawAct}
         kind="danger"
         back={{ href: nominationPath, label: messages.keep }}

@@ -143,7 +143,6 @@ const savePart = async (
     const documents = confirmedDocuments(await listFilesIfAny(deps, current));
     return removeConfirmedDocuments(change, documents, by);
   });
-  const nominationUrl = routes.nomination(nomination.id);
   if (changed.outcome === "sealed")
     return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
   const state = { nomination: changed.nomination, spec };
@@ -160,13 +159,15 @@ const savePart = async (
     return showForm(deps, request, { ...state, input, errors });
   }
   if (form.has("prove")) return seeOther(declaredAwardsPath(nomination));
-  if (form.has("later")) return seeOther(`${nominationUrl}?said=saved`);
+  if (form.has("later")) return seeOther(`${routes.nomination(nomination.id)}?said=saved`);
   const parts = listReportParts(outline);
   const next = (await hasNewDoubt(deps, nomination, changed.nomination, outline))
     ? part
     : parts[parts.indexOf(part) + 1];
   return seeOther(
-    next === undefined ? `${nominationUrl}/report` : `${nominationUrl}/details?part=${next}`,
+    next === undefined
+      ? routes.nominationReport(nomination.id)
+      : `${routes.nominationDetails(nomination.id)}?part=${next}`,
   );
 };
 

@@ -46,7 +46,7 @@ export async function askToConfirm(
     return handleFactConfirmation(deps, request, nomination, {
       person,
       seat,
-      filesUrl: `${nominationUrl}/files`,
+      filesUrl: routes.nominationFiles(nomination.id),
     });
   }
   if (method === "GET" || !isEditable(nomination)) return seeOther(nominationUrl);

@@ -2,6 +2,7 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
@@ -39,7 +40,7 @@ export async function confirmByLink(
       `Nomination ${link.subjectId}, its writer or person ${link.personId} was not found`,
     );
   if (nomination.state === "closed") return showDeadLink(deps, request.pageContext, "superseded");
-  const filesUrl = `/facts/${request.token}/files`;
+  const filesUrl = `${pagePathname(request.pageContext)}/files`;
   return handleFactConfirmation(deps, request, nomination, { person, seat: link, filesUrl });
 }
 

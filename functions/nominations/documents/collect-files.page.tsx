@@ -27,6 +27,7 @@ export type UploadPageInfo = {
   /** URL of the upload page. */
   readonly uploadUrl: string;
   readonly back: { readonly href: string; readonly label: string };
+  readonly scoresUrl?: string;
   /** Link to the generated report and letter, labelled with their status. */
   readonly report?: { readonly href: string; readonly label: string };
 };
@@ -121,9 +122,9 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
           <a href={pageInfo.report.href}>{pageInfo.report.label}</a>
         </p>
       )}
-      {entry.byScale && (
+      {entry.byScale && pageInfo.scoresUrl !== undefined && (
         <p>
-          <a href={`${pageInfo.back.href}/scores`}>{scoreMessages[language].title}</a>
+          <a href={pageInfo.scoresUrl}>{scoreMessages[language].title}</a>
         </p>
       )}
       {confirmed && (

@@ -67,7 +67,7 @@ const applyEdit = async (
       events: [{ kind, at, actor: actorFromSeat(seat), facts }],
     };
   });
-  return seeOther(`/nominations/${id}/files${fileEditRedirectSuffix(form, files)}`);
+  return seeOther(`${routes.nominationFiles(id)}${fileEditRedirectSuffix(form, files)}`);
 };
 
 const showFiles = async (
@@ -80,7 +80,6 @@ const showFiles = async (
     deps.nominations.listFiles(nomination.id),
     loadScoringScale(deps, nomination),
   ]);
-  const nominationUrl = routes.nomination(nomination.id);
   return showUploadPage(deps, request, {
     id: nomination.id,
     files,
@@ -88,9 +87,13 @@ const showFiles = async (
     pageInfo: {
       over: `${nomination.nominee.name} · ${shortAwardName(nomination.award)[language]}`,
       lead: filesMessages[language].lead,
-      uploadUrl: `${nominationUrl}/files`,
-      back: { href: nominationUrl, label: filesMessages[language].done },
-      report: { href: `${nominationUrl}/report`, label: reportStatusHint(nomination, language) },
+      uploadUrl: routes.nominationFiles(nomination.id),
+      scoresUrl: routes.nominationScores(nomination.id),
+      back: { href: routes.nomination(nomination.id), label: filesMessages[language].done },
+      report: {
+        href: routes.nominationReport(nomination.id),
+        label: reportStatusHint(nomination, language),
+      },
     },
   });
 };

@@ -25,7 +25,9 @@ export async function collectListFiles(
   if (request.method === "POST") {
     const edit = parseFileEdit(request.form, files);
     if (edit) await deps.peopleLists.save(list, edit.changed);
-    return seeOther(`${listUrl}/files${fileEditRedirectSuffix(request.form, files)}`);
+    return seeOther(
+      `${routes.peopleListFiles(list.id)}${fileEditRedirectSuffix(request.form, files)}`,
+    );
   }
   const { language } = request.pageContext;
   const messages = filesMessages[language];
@@ -36,7 +38,7 @@ export async function collectListFiles(
     pageInfo: {
       over: `${messages.forAll(list.people)} · ${shortAwardName(list.award)[language]}`,
       lead: messages.leadForAll,
-      uploadUrl: `${listUrl}/files`,
+      uploadUrl: routes.peopleListFiles(list.id),
       back: { href: listUrl, label: messages.backToList },
     },
   });

@@ -9,6 +9,7 @@ import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { type DetailField, getNominationDetails } from "./editing.rules.ts";
 import { currentFiles } from "../files/file-order.rules.ts";
 
@@ -55,17 +56,16 @@ export type DossierGap =
   | { readonly kind: "text"; readonly field: DetailField }
   | { readonly kind: "slot"; readonly slot: Slot; readonly byScale?: boolean };
 
-/** Returns the path, relative to the nomination's page, where a document slot is filled. */
-export const slotEditPath = ({
-  slot,
-  byScale,
-  files: [file] = [],
-  state,
-}: Pick<SlotEntry, "slot"> & Partial<SlotEntry>): string => {
-  if (byScale === true) return "scores";
+/** Returns the path of the page where a document slot is filled. */
+export const slotEditPath = (
+  id: string,
+  { slot, byScale, files: [file] = [], state }: Pick<SlotEntry, "slot"> & Partial<SlotEntry>,
+): string => {
+  if (byScale === true) return routes.nominationScores(id);
   // Generated documents come from the text, unless the unit uploaded its own file.
-  if (!isGeneratedSlot(slot) || (file && !file.confirmed)) return `files#${slot}`;
-  return file && state === "fix" ? "details" : "report";
+  if (!isGeneratedSlot(slot) || (file && !file.confirmed))
+    return `${routes.nominationFiles(id)}#${slot}`;
+  return file && state === "fix" ? routes.nominationDetails(id) : routes.nominationReport(id);
 };
 
 /**

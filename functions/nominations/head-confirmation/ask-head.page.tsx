@@ -63,7 +63,9 @@ export const AskHeadPage = (props: Props) => {
             <p>{messages.score}</p>
           </Notice>
           <div class="acts">
-            <ButtonLink href={`${nominationUrl}/scores`}>{messages.toScore}</ButtonLink>
+            <ButtonLink href={routes.nominationScores(nomination.id)}>
+              {messages.toScore}
+            </ButtonLink>
             <a href={nominationUrl}>{messages.back}</a>
           </div>
         </>
@@ -87,7 +89,7 @@ export const AskHeadPage = (props: Props) => {
       )}
       {open.length > 0 && unanswered && (
         <div class="acts">
-          <ButtonLink href={`${nominationUrl}/${missingAnswerPath(unanswered)}`}>
+          <ButtonLink href={missingAnswerPath(nomination.id, unanswered)}>
             {messages.fill}
           </ButtonLink>
           <a href={nominationUrl}>{messages.back}</a>
@@ -102,7 +104,7 @@ export const AskHeadPage = (props: Props) => {
             </details>
           ))}
           <p>
-            <a href={`${nominationUrl}/details`}>{messages.change}</a>
+            <a href={routes.nominationDetails(nomination.id)}>{messages.change}</a>
           </p>
         </section>
       )}
@@ -113,11 +115,15 @@ export const AskHeadPage = (props: Props) => {
           <ul>
             {generatedSlots.map((slot) => (
               <li>
-                <a href={`${nominationUrl}/report?print=${slot}`}>{messages.download[slot]}</a>
+                <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>
+                  {messages.download[slot]}
+                </a>
               </li>
             ))}
             <li>
-              <a href={`${nominationUrl}/files#submission-letter`}>{messages.upload}</a>
+              <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>
+                {messages.upload}
+              </a>
             </li>
           </ul>
         </details>

@@ -5,6 +5,7 @@ import type {
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { type Bilingual, Prose } from "../../../schemas/primitives.ts";
 import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatFigure, normaliseNumberInput } from "../../platform/pure/number-input.ts";
 import type { ReportPart } from "./parts.rules.ts";
@@ -130,8 +131,8 @@ export type MissingAnswer = {
 };
 
 /** Returns the path, relative to the nomination's page, where a missing answer is entered. */
-export const missingAnswerPath = ({ part, key }: MissingAnswer): string =>
-  `details?part=${part}#${key}`;
+export const missingAnswerPath = (id: string, { part, key }: MissingAnswer): string =>
+  `${routes.nominationDetails(id)}?part=${part}#${key}`;
 
 /** Returns the required questions and figures of a report that are unanswered. */
 export const findMissingAnswers = (

@@ -1,4 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
@@ -33,7 +34,8 @@ export async function redirectReviewedFile(
       : await loadReview(deps, reviewAddressFromPath(token, ownPath));
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const reviewPath = ownPath ?? (await findReviewWithFile(deps, link.personId, fileId));
-  return seeOther(`/review/${token}/${reviewPath}/files/${encodeURIComponent(fileId)}`);
+  const [nominationId = "", seen = ""] = reviewPath.split("/");
+  return seeOther(routes.reviewFile(token, nominationId, seen, encodeURIComponent(fileId)));
 }
 
 const findReviewWithFile = async (

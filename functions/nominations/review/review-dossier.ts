@@ -114,7 +114,8 @@ const findNextReviewUrl = async (
     after: buildReviewPath(answered),
     ...(next !== undefined && { left: `${left}${more ? "+" : ""}` }),
   });
-  return `${pendingReviewsUrl(pageContext)}${next === undefined ? "" : `/${next}`}?${after.toString()}`;
+  const listUrl = pendingReviewsUrl(pageContext);
+  return `${next === undefined ? listUrl : `${listUrl}/${next}`}?${after.toString()}`;
 };
 
 /** Validates the `after` parameter, the path of the review that was just answered. */

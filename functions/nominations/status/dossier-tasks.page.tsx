@@ -67,32 +67,27 @@ const planTasks = (view: NominationView) => {
   const { pageContext, nomination, checklist, unpledged } = view;
   const { language } = pageContext;
   const messages = nominationMessages[language];
-  const nominationUrl = routes.nomination(nomination.id);
+  const { id } = nomination;
   const gaps = findDossierGaps(checklist).length;
   const [unanswered] = pendingReportAnswers(view);
   const hasRequiredText = checklist.texts.every(({ state }) => state !== "missing");
   const openCount = unanswered && hasRequiredText ? gaps + 1 : gaps;
-  const next = nextTaskUrl(
-    checklist,
-    nominationUrl,
-    unanswered,
-    pendingHeadName(nomination) !== undefined,
-  );
+  const next = nextTaskUrl(checklist, id, unanswered, pendingHeadName(nomination) !== undefined);
   const submit = nomination.dossierVersion > 0 ? messages.answer : messages.submit;
   const needsPledge = unpledged.length > 0;
   const submitTask: Task = view.hasMissedSeason
     ? { title: submit, state: "waiting", stateLabel: missedSeasonMessages[language].state }
     : {
         title: submit,
-        ...(gaps === 0 && { href: `${nominationUrl}/submit` }),
+        ...(gaps === 0 && { href: routes.nominationSubmit(id) }),
         hint: gaps === 0 ? messages.completeNext : messages.gaps(openCount),
         state: next === undefined && !needsPledge ? "missing" : "waiting",
         stateLabel:
           needsPledge || gaps > 0 ? messages.notYet : next ? messages.mendFirst : messages.complete,
       };
   const tasks = [
-    textTask(checklist, nominationUrl, unanswered, language),
-    ...slotTasks(checklist, nominationUrl, language, nomination),
+    textTask(checklist, id, unanswered, language),
+    ...slotTasks(checklist, language, nomination),
     submitTask,
   ];
   return { tasks, next, submit };
@@ -114,21 +109,21 @@ const pendingReportAnswers = (view: NominationView): readonly MissingAnswer[] =>
  */
 const nextTaskUrl = (
   list: Checklist,
-  nominationUrl: string,
+  id: string,
   unanswered: MissingAnswer | undefined,
   isHeadAsked: boolean,
 ): string | undefined => {
-  if (list.textReasons.length > 0) return `${nominationUrl}/details`;
+  if (list.textReasons.length > 0) return routes.nominationDetails(id);
   const slotToFix = list.slots.find(({ state }) => state === "fix");
-  if (slotToFix) return `${nominationUrl}/${slotEditPath(slotToFix)}`;
-  if (unanswered) return `${nominationUrl}/${missingAnswerPath(unanswered)}`;
+  if (slotToFix) return slotEditPath(id, slotToFix);
+  if (unanswered) return missingAnswerPath(id, unanswered);
   const gaps = findDossierGaps(list);
   const isAsked = (gap: DossierGap) =>
     isHeadAsked && gap.kind === "slot" && isGeneratedSlot(gap.slot);
   // Scoring comes first, because the points are part of the report that the head confirms.
   const toScore = gaps.find((candidate) => candidate.kind === "text" || candidate.byScale);
   const gap = toScore ?? gaps.find((candidate) => !isAsked(candidate)) ?? gaps[0];
-  return gap && `${nominationUrl}/${gap.kind === "slot" ? slotEditPath(gap) : "details"}`;
+  return gap && (gap.kind === "slot" ? slotEditPath(id, gap) : routes.nominationDetails(id));
 };
 
 const taskStates = {
@@ -142,7 +137,7 @@ const taskStates = {
 
 const textTask = (
   { texts, textReasons }: Checklist,
-  nominationUrl: string,
+  id: string,
   unanswered: MissingAnswer | undefined,
   language: Language,
 ): Task => {
@@ -151,7 +146,10 @@ const textTask = (
   const state: ChecklistEntryState = textReasons.length > 0 ? "fix" : missing ? "missing" : "done";
   return {
     title: messages.details,
-    href: `${nominationUrl}/${state === "missing" && unanswered ? missingAnswerPath(unanswered) : "details"}`,
+    href:
+      state === "missing" && unanswered
+        ? missingAnswerPath(id, unanswered)
+        : routes.nominationDetails(id),
     hint:
       textReasons.length > 0
         ? textReasons.map(messages.askedBack).join(" ")
@@ -165,13 +163,12 @@ const textTask = (
 
 const slotTasks = (
   { slots: entries }: Checklist,
-  nominationUrl: string,
   language: Language,
   nomination: Nomination,
 ): Task[] =>
   entries.map((entry) => ({
     title: slots[entry.slot][language],
-    href: `${nominationUrl}/${slotEditPath(entry)}`,
+    href: slotEditPath(nomination.id, entry),
     hint: slotHint(entry, language, nomination),
     state: taskStates[entry.state],
     stateLabel: dossierMessages[language].states[entry.state],

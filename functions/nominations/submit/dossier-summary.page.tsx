@@ -62,9 +62,7 @@ export const DossierSummary = (props: Props) => {
 
 /** Returns the URL at which a missing field or document is filled in. */
 export const gapEditUrl = (nominationId: string, gap: DossierGap): string =>
-  gap.kind === "text"
-    ? detailFieldUrl(nominationId, gap.field)
-    : `/nominations/${nominationId}/${slotEditPath(gap)}`;
+  gap.kind === "text" ? detailFieldUrl(nominationId, gap.field) : slotEditPath(nominationId, gap);
 
 const textRow = (
   { pageContext: { language }, nomination }: Props,
@@ -89,7 +87,7 @@ const slotRow = (
 ): SummaryRow => {
   const messages = submitMessages[language];
   const { slot, files, required, byScale } = entry;
-  const change = { href: `/nominations/${nomination.id}/${slotEditPath(entry)}` };
+  const change = { href: slotEditPath(nomination.id, entry) };
   if (byScale) {
     const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
     return {

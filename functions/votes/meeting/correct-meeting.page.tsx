@@ -38,7 +38,7 @@ export const CorrectMeetingPage = ({ pageContext, session, form, isClosed }: Pro
       ) : (
         <ConfirmStep
           form={form}
-          action={`${back.href}/meeting`}
+          action={routes.sessionMeeting(session.id)}
           submitLabel={messages.save}
           back={back}
         >

@@ -7,6 +7,13 @@ import { sessionActionMessages } from "../schedule/session-actions.messages.ts";
 import { withCountedElectorate } from "../seats/seats.rules.ts";
 import { sessionMessages } from "../session/sessions.messages.ts";
 
+const actionRoutes = {
+  close: routes.sessionClose,
+  remind: routes.sessionRemind,
+  extend: routes.sessionExtend,
+  cancel: routes.sessionCancel,
+};
+
 type SessionAbsenceProps = {
   readonly session: Session;
   /** The deputies of the current or last round. */
@@ -72,7 +79,7 @@ export const SessionActions = ({
       <h2 id="acts">{messages.heading}</h2>
       <LinkList
         items={actions.map((action) => ({
-          href: `/sessions/${session.id}/${action}`,
+          href: actionRoutes[action](session.id),
           title: messages[action].link,
           hint: messages[action].hint,
         }))}

@@ -111,7 +111,7 @@ const FurtherLinks = ({ pageContext, viewer, linkPath = "" }: Props) => {
   const links: readonly (readonly [isShown: boolean, href: string, label: string])[] = [
     [isOfficer, routes.newNomination(), messages.newNomination],
     [isOfficer, routes.nominations(), messages.allNominations],
-    [isReviewer, `${linkPath}/submissions`, messages.submissions],
+    [isReviewer, `${linkPath}${routes.submissions()}`, messages.submissions],
     [findDeskSeat(viewer) !== undefined, routes.desk(), messages.board],
     [viewer.seats.some(({ isStandIn }) => !isStandIn), routes.standIn(), messages.nameStandIn],
   ];

@@ -1,4 +1,5 @@
 import { copyLink, maxOpenedLinksPerHour } from "../../../schemas/auth/link.ts";
+import { linkRoutes } from "../../../schemas/routes/link-routes.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { awaitsDispatch } from "../../../schemas/rules/provincial.rules.ts";
 import { Id } from "../../../schemas/primitives.ts";
@@ -47,7 +48,7 @@ export async function openTask(
   }
   const [link] = await loadOwnLinks(deps, viewer, row);
   if (!link) return seeOther(homeSaying("gone"));
-  return seeOther(`/${link.purpose}/${await deps.issueLink(copyLink(link))}`);
+  return seeOther(linkRoutes[link.purpose](await deps.issueLink(copyLink(link))));
 }
 
 /** The holder of a dossier that awaits its submission may still return or refuse it. */

@@ -1,4 +1,5 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
@@ -44,7 +45,7 @@ export const PendingReviewsPage = (props: Props) => {
   const [first] = groupPendingRows(open);
   const rows = groupPendingRows([...open, ...reviews.filter((review) => !open.includes(review))]);
   const tasks = view.rows.map((task) => {
-    if (task.kind === "submission") return { ...task, href: `${linkPath}/submissions` };
+    if (task.kind === "submission") return { ...task, href: `${linkPath}${routes.submissions()}` };
     return task.kind === "review" && first
       ? { ...task, href: `${linkPath}/${pendingRowPath(first)}` }
       : task;

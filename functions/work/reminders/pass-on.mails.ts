@@ -110,7 +110,7 @@ export const appointSignerMail = (
       "Một quyết định đã quá hạn mà chưa được ký. Xin liên hệ Chủ tịch, hoặc cử Phó Chủ tịch ký thay trong một thời gian. Việc cử người cần người thứ hai đồng ý. Hệ thống không bao giờ tự ký.",
     ),
     { kind: "button", label: "Cử người ký thay", url: `${publicUrl}${standInPath(signingSeat)}` },
-    paragraph(`Quyết định: ${publicUrl}/decisions/${id}`),
+    paragraph(`Quyết định: ${publicUrl}${routes.decision(id)}`),
   ]),
   about: [],
   mayWait: true,

@@ -1,4 +1,5 @@
 import type { LocalDate } from "../../primitives.ts";
+import { routes } from "../../routes/routes.ts";
 
 /** The suffix of every decision number of the Alliance. */
 export const decisionCode = "QĐ-LMHTXVN";
@@ -6,8 +7,6 @@ export const decisionCode = "QĐ-LMHTXVN";
 /** Formats a decision number for citation, padded to two digits: `05/QĐ-LMHTXVN`. */
 export const formatDecisionNumber = (number: number): string =>
   `${String(number).padStart(2, "0")}/${decisionCode}`;
-
-export const verifyPath = (number: number, year: number): string => `/verify/${number}/${year}`;
 
 /** Returns the year of a date. Decisions are numbered per year. */
 export const yearOf = (day: LocalDate): number => Number(day.slice(0, 4));
@@ -17,7 +16,7 @@ export const yearOf = (day: LocalDate): number => Number(day.slice(0, 4));
  * `178/QĐ-LMHTXVN`, and its date.
  */
 export const verifyPathForCitation = (cited: string, day: LocalDate): string =>
-  verifyPath(Number.parseInt(cited, 10), yearOf(day));
+  routes.verifyDecision(Number.parseInt(cited, 10), yearOf(day));
 
 /** The parts of a decision number that could be parsed from user input. */
 type ParsedDecisionNumber = { readonly number?: number; readonly year?: number };

@@ -3,7 +3,7 @@ import {
   formatDecisionNumber,
   parseDecisionNumber,
   parseYear,
-  verifyPath,
+  verifyPathForCitation,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 
 describe("the number of a decision", () => {
@@ -57,6 +57,6 @@ describe("the number of a decision", () => {
   });
 
   it("has a verification path without leading zeros", () => {
-    expect(verifyPath(5, 2022)).toBe("/verify/5/2022");
+    expect(verifyPathForCitation("05/QĐ-LMHTXVN", "2022-10-10")).toBe("/verify/5/2022");
   });
 });
