@@ -228,6 +228,8 @@ export const Session = SessionSummary.extend({
   results: z.array(SessionResult),
   /** The task token of the workflow that waits for the open round. Never sent to clients. */
   taskToken: z.string().optional(),
+  /** What is voted on, in the catalogue's words, for the minutes. Older sessions have only the title. */
+  matter: NonEmptyString.optional(),
   /** The agenda, one item per line. */
   agenda: z.array(NonEmptyString).optional(),
   /** Absent if nothing was entered about the meeting. */

@@ -2,21 +2,33 @@ import type { MinutesMember } from "../../../schemas/documents/minutes-document.
 import type { Session } from "../../../schemas/votes/session.ts";
 import { meetingMessages } from "../session/meeting.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
+import { isVietnameseSyllable } from "../../../schemas/values/syllables.ts";
 
-/**
- * Builds the minutes' subject from the session's title. A title that names the matter gets a lead,
- * which says "Họp" only if a meeting was entered.
- */
-export const buildMinutesSubject = ({ title: entered, body, meeting }: Session): string => {
-  const title = isVietnamese(entered) ? entered : messages.subject.general[body];
+/** Builds the minutes' subject. The lead says "Họp" only if a meeting was entered. */
+export const buildMinutesSubject = (session: Session): string => {
+  const { meeting } = session;
+  const title = officialTitle(session);
   if (!/^(bình xét|suy tôn|xét)[ ,:]/iu.test(title)) return title;
   const hasMet = meeting?.form !== undefined && meeting.form !== "written";
   return messages.subject[hasMet ? "met" : "other"](lowerFirst(title));
 };
 
-/** Earlier releases suggested "Vote on …" on the English pages, and anyone may type such a title. */
-const isVietnamese = (title: string): boolean =>
-  !title.startsWith("Vote on ") && /\p{M}|đ/iu.test(title.normalize("NFD"));
+/** A typed title may be in any language, so only a session without a stored matter prints it. */
+export const officialTitle = ({
+  matter,
+  title,
+  body,
+}: Pick<Session, "body" | "matter" | "title">): string =>
+  matter ?? (isVietnamese(title) ? title : messages.subject.general[body]);
+
+/** Ignores abbreviations, and capitalised words after the first: names are spelled in many ways. */
+function isVietnamese(title: string): boolean {
+  const words = (title.match(/[\p{L}\p{M}]+/gu) ?? []).filter((word, index) =>
+    index === 0 ? /\p{Ll}/u.test(word) : /^\p{Ll}/u.test(word),
+  );
+  const syllables = words.filter(isVietnameseSyllable);
+  return /\p{M}|đ/iu.test(title.normalize("NFD")) && syllables.length >= (words.length * 2) / 3;
+}
 
 /** States the entered place and form, with a blank to fill in for each that is unknown. */
 export const describeVenue = ({ meeting: { form, place } = {} }: Session): string[] => {

@@ -17,7 +17,12 @@ import {
   buildMinutesHandovers,
   buildMinutesSigners,
 } from "./minutes-people.rules.ts";
-import { buildMinutesSubject, describeAttendance, describeVenue } from "./minutes-meeting.rules.ts";
+import {
+  buildMinutesSubject,
+  describeAttendance,
+  describeVenue,
+  officialTitle,
+} from "./minutes-meeting.rules.ts";
 import { buildMinutesConclusion, buildMinutesRound } from "./minutes-results.rules.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 import { describeThresholds } from "./minutes-thresholds.rules.ts";
@@ -171,7 +176,7 @@ const buildOpening = ({ session, names }: MinutesFacts): string[] => {
       : []),
     ...cancelledBefore.map(({ title, by, at, cast = 0, reason }) =>
       messages.cancelledBefore(
-        title,
+        officialTitle({ ...session, title }),
         names.get(by) ?? by,
         formatOfficialDateTime(at),
         cast,

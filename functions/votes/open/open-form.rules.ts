@@ -19,7 +19,7 @@ const { maxAgendaLines, maxAgendaLineLength, maxExplanationLength } = sessionRul
 
 /**
  * The form that opens a session. The lists are needed only to render it: `prepareSession` checks the
- * nominations and members against those of the opening day. The minutes print every text.
+ * nominations and members against those of the opening day.
  */
 export const openSessionForm = (
   language: Language,

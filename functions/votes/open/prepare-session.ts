@@ -16,6 +16,7 @@ import {
   type SessionForm,
   type SessionFormError,
 } from "../schedule/session-form.rules.ts";
+import { describeMatter } from "./matter.rules.ts";
 
 /** The input for opening a session. `id` comes from the form and makes resubmission idempotent. */
 export type OpenSessionInput = {
@@ -84,6 +85,7 @@ export async function prepareSession(
     bodyName: body.kind === "cluster" ? body.cluster.name : voteMessages.vi.council,
     seasonId: season.id,
     title: form.title,
+    matter: describeMatter(body.kind, season, candidates, toLocalDate(opensAt)),
     ...programmeFields(form, agenda),
     ...findEarlierCancellations(waiting.earlier, selectedIds),
     ...(regulations.length > 0 && { regulations }),

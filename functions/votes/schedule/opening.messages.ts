@@ -11,7 +11,8 @@ export const openingMessages = defineMessages({
       lead: (body: string) =>
         `${body}. Bước sau cho xem lại toàn bộ trước khi mở; chưa có gì được gửi đi ở bước này.`,
       name: "Tên phiên",
-      nameHint: "Ví dụ: Bình xét Cờ thi đua năm 2022",
+      nameHint:
+        "Hiện trên phiếu và trong thư; biên bản ghi theo hình thức khen thưởng. Ví dụ: Bình xét Cờ thi đua năm 2022",
       note: "Ghi chú chuẩn bị",
       noteHint: "Điều thành viên cần biết trước khi bỏ phiếu; hiện trên phiếu và trong thư.",
       agenda: "Chương trình",
@@ -153,7 +154,8 @@ export const openingMessages = defineMessages({
       lead: (body: string) =>
         `${body}. You can review everything on the next page. Nothing is sent until you confirm.`,
       name: "Session name",
-      nameHint: "Example: Emulation flags of 2022",
+      nameHint:
+        "Shown on the ballot and in the Vietnamese emails; the minutes name the award instead. Example: Bình xét Cờ thi đua năm 2022",
       note: "Preparatory note",
       noteHint:
         "What members should know before they vote. Shown on the ballot and in the invitation email.",

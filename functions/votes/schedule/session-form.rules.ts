@@ -131,7 +131,7 @@ type TitleInput = {
 };
 
 /**
- * Suggests a session title from the voting body and the season. It heads the minutes, so it is
+ * Suggests a session title from the voting body and the season. It heads the emails, so it is
  * Vietnamese in every language. It does not repeat a verb that the season's name starts with, and
  * leaves out the body's name, which is always shown next to it.
  */
