@@ -32,6 +32,10 @@ export const endRoleMessages = defineMessages({
     vacancyTitle: "Sẽ thiếu người",
     held: (count: number, hasMore: boolean, names: string) =>
       `${hasMore ? "Hơn " : ""}${count} hồ sơ đang chờ vai trò này: ${names}.`,
+    drafts: (count: number, hasMore: boolean, names: string) =>
+      `Đơn vị còn ${hasMore ? "hơn " : ""}${count} hồ sơ đang soạn, chưa nộp: ${names}.`,
+    draftsLeft: "Nếu không có cán bộ mới làm tiếp trước hạn, các hồ sơ này không được xét.",
+    draftsPassOn: "Cán bộ còn lại của đơn vị làm tiếp được các hồ sơ này.",
     heldNext: {
       officer:
         "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng. Nếu không ai nộp lại, hồ sơ đóng vì quá hạn.",
@@ -90,6 +94,10 @@ export const endRoleMessages = defineMessages({
     vacancyTitle: "This will leave a vacancy",
     held: (count, hasMore, names) =>
       `Dossiers waiting for this role (${hasMore ? "over " : ""}${count}): ${names}.`,
+    drafts: (count, hasMore, names) =>
+      `Drafts that the unit has not submitted (${hasMore ? "over " : ""}${count}): ${names}.`,
+    draftsLeft: "They miss their season unless a new officer finishes them in time.",
+    draftsPassOn: "The unit’s other officers can finish them.",
     heldNext: {
       officer: "The desk will see them as stalled. They lapse unless someone resubmits them.",
       reviewer:

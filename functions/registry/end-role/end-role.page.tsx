@@ -11,6 +11,8 @@ import { registryMessages } from "../editing/registry.messages.ts";
 import { type vacancyAfterLeaving, holdsStages } from "./end-role.rules.ts";
 import { endRoleMessages } from "./end-role.messages.ts";
 
+type Nominees = { readonly names: readonly string[]; readonly hasMore: boolean };
+
 type Props = {
   readonly pageContext: PageContext;
   readonly seat: Seat;
@@ -20,7 +22,9 @@ type Props = {
   /** The role that the organisation would be left without. */
   readonly vacancy: ReturnType<typeof vacancyAfterLeaving>;
   /** The nominees whose dossiers wait for the seat. */
-  readonly held: { readonly names: readonly string[]; readonly hasMore: boolean };
+  readonly held: Nominees;
+  /** The nominees whose dossiers the unit's officers have not submitted yet. */
+  readonly drafts: Nominees;
   /** Names of the possible second approvers, if approval is needed. */
   readonly approvers?: readonly string[] | undefined;
   /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
@@ -67,6 +71,7 @@ export const EndRolePage = (props: Props) => {
               <HeldWork {...props} />
             </Notice>
           )}
+          <OpenDrafts {...props} />
           <EndRoleForm {...props} />
         </>
       )}
@@ -76,13 +81,25 @@ export const EndRolePage = (props: Props) => {
 
 const maxNamesShown = 5;
 
+const listFirst = (names: readonly string[]): string =>
+  [...names.slice(0, maxNamesShown), ...(names.length > maxNamesShown ? ["…"] : [])].join("; ");
+
+const OpenDrafts = ({ pageContext, vacancy, drafts: { names, hasMore } }: Props) => {
+  const messages = endRoleMessages[pageContext.language];
+  return names.length === 0 ? null : (
+    <p>
+      {messages.drafts(names.length, hasMore, listFirst(names))}{" "}
+      {vacancy ? messages.draftsLeft : messages.draftsPassOn}
+    </p>
+  );
+};
+
 const HeldWork = ({ pageContext, seat: { role }, held: { names, hasMore } }: Props) => {
   const messages = endRoleMessages[pageContext.language];
   if (!holdsStages(role) || names.length === 0) return null;
-  const shown = [...names.slice(0, maxNamesShown), ...(names.length > maxNamesShown ? ["…"] : [])];
   return (
     <p>
-      {messages.held(names.length, hasMore, shown.join("; "))} {messages.heldNext[role]}
+      {messages.held(names.length, hasMore, listFirst(names))} {messages.heldNext[role]}
     </p>
   );
 };

@@ -6,6 +6,7 @@ import { defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { reasonField } from "../editing/reason-field.rules.ts";
 import { endRoleMessages } from "./end-role.messages.ts";
+import { toHolderOption } from "../seats/hand-over.rules.ts";
 
 const maxNoticeMs = 366 * 86_400_000;
 
@@ -18,7 +19,7 @@ export const endRoleForm = (language: Language, holders: readonly Person[], toda
       from: field.choice({
         label: messages.from,
         error: messages.errors.from,
-        options: holders.map(({ id, name }) => ({ value: id, label: name })),
+        options: holders.map(toHolderOption),
       }),
       until: field.date({ label: messages.until, hint: messages.untilHint }),
       reason: reasonField({

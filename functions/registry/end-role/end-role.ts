@@ -17,6 +17,7 @@ import { EndRolePage } from "./end-role.page.tsx";
 import { endsLastAdministrator } from "./ends-last-administrator.ts";
 import { vacancyAfterLeaving, endRoleForm, holdsStages } from "./end-role.rules.ts";
 import { stallDependencies } from "../../work/stalls/record-stalls.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 const dependencies = [
   ...stallDependencies,
@@ -24,7 +25,10 @@ const dependencies = [
   providers.mailer,
   providers.publicUrl,
   providers.seatChanges,
+  providers.taskSources,
 ];
+
+const maxDrafts = 20;
 
 /**
  * Ends a role without a successor. An administrator may end any role, a cooperative's manager only
@@ -46,7 +50,7 @@ export async function endRole(
   const today = toLocalDate(clock.now());
   const { person } = viewer;
   const draftProposal = { seat, by: { ...person, personId: person.id } };
-  const [organisation, organisationHolders, needsApproval, approvers, { version }, held] =
+  const [organisation, organisationHolders, needsApproval, approvers, { version }, held, drafts] =
     await Promise.all([
       loadManagedOrganisation(deps, viewer, organisationId),
       registry.listHoldersByOrganisation(organisationId, today),
@@ -56,6 +60,7 @@ export async function endRole(
       holdsStages(role)
         ? deps.nominations.listByHolder(seat, undefined, role === "cluster-voter")
         : undefined,
+      role === "officer" ? deps.taskSources.listOwnDrafts(organisationId, maxDrafts + 1) : [],
     ]);
   const holders = organisationHolders.filter((entry) => entry.role.role === role);
   const people = holders.map((entry) => entry.person);
@@ -80,8 +85,12 @@ export async function endRole(
         : parsed,
     vacancy: vacancyAfterLeaving(role, organisationHolders),
     held: {
-      names: held?.items.map(({ nominee }) => nominee.name) ?? [],
+      names: held?.items.map(({ nominee }) => labelNominee(nominee)) ?? [],
       hasMore: held?.next !== undefined,
+    },
+    drafts: {
+      names: drafts.slice(0, maxDrafts).map(({ nominee }) => labelNominee(nominee)),
+      hasMore: drafts.length > maxDrafts,
     },
     formVersion: form.get("shown") ?? String(version),
     approvers: needsApproval ? approvers.map((approver) => approver.person.name) : undefined,

@@ -11,6 +11,13 @@ import { reasonField } from "../editing/reason-field.rules.ts";
 /** Returns whether the role's holder signs decisions, in their own name or on another's behalf. */
 const isSigningRole = (role: RoleName): boolean => role === "chairman";
 
+/** Names repeat, so the address says who is meant. */
+export const toHolderOption = ({ id, name, email }: Person) => ({
+  value: id,
+  label: name,
+  hint: email,
+});
+
 /** The form that names the outgoing holder and the successor. */
 export const handOverForm = (
   language: Language,
@@ -25,7 +32,7 @@ export const handOverForm = (
       from: field.choice({
         label: messages.from,
         error: messages.errors.from,
-        options: holders.map(({ id, name }) => ({ value: id, label: name })),
+        options: holders.map(toHolderOption),
       }),
       name: field.line({
         label: messages.name,

@@ -6,6 +6,8 @@ import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts
 import { seatsInLog } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../../schemas/registry/registry.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { aDraft } from "../../../support/a-nomination.ts";
 import { aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
@@ -64,6 +66,24 @@ describe("ending a role without a successor", () => {
     expect(await deps.registry.listSeatsByPerson("hoa", "2022-10-10")).toEqual([]);
     const log = await showSeatLog(deps, aSignedInRequest(signedInAs("admin"), {}));
     expect(String(log.body)).toContain("HTX Pô Kô: Y Hoa, đến hết ngày 09/10/2022.");
+  });
+
+  it("tells namesakes apart, and names the drafts that an officer leaves", async () => {
+    const officer = { role: "officer", organisationId: "htx-po-ko", from: "2020-01-01" } as const;
+    await deps.nominations.save({ after: aDraft(), events: [] });
+    const open = async () => (await requestEnd("lan", "officer", undefined, "htx-po-ko")).text;
+    const draft = `1 hồ sơ đang soạn, chưa nộp: ${aDraft().nominee.name}.`;
+    expect(await open()).toContain(`${draft} Nếu không có cán bộ mới`);
+    await deps.importRegistryFile(
+      RegistryFile.parse({
+        people: [{ id: "hoa-2", name: "Y Hoa", email: "hoa2@poko.example" }],
+        roles: [{ ...officer, personId: "hoa-2" }],
+      }),
+    );
+    const text = await open();
+    expect(text).toMatch(/hoa@poko\.example/u);
+    expect(text).toMatch(/hoa2@poko\.example/u);
+    expect(text).toContain(`${draft} Cán bộ còn lại`);
   });
 
   it("needs a second approval for a decision-making role, and logs the end date", async () => {
