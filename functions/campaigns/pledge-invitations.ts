@@ -6,6 +6,7 @@ import type { Deps } from "../ports/deps.ts";
 import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";
 import type { Organisation } from "../../schemas/registry/registry.ts";
 import type { SeatHolder } from "../ports/registry.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 
 /**
  * How long a link stays valid after registration closes, so that it still shows the signed pledge.
@@ -25,7 +26,10 @@ export async function buildPledgeInvitations(
   return invitees.map((invitee) => buildPledgeInvitation(deps, year, invitee, round));
 }
 
-/** Lists the unsigned alliances of the year's clusters, each with its cluster voter or else a reviewer. */
+/**
+ * Lists the unsigned alliances of the year's clusters, each with its cluster voter or else a
+ * reviewer. A predecessor's pledge counts for its successor.
+ */
 export async function listPledgeInvitees(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   year: CampaignYear,
@@ -37,16 +41,47 @@ export async function listPledgeInvitees(
     registry.findPledges(year, ids),
     registry.listNonOfficerHolders(toLocalDate(clock.now())),
   ]);
+  const inherited = await registry.findPledges(
+    year,
+    units.flatMap(({ predecessors }) => predecessors),
+  );
   const signedUnitIds = new Set(
-    pledges.flatMap((pledge) => (pledge.signed ? [pledge.organisationId] : [])),
+    [...pledges, ...inherited].flatMap((pledge) => (pledge.signed ? [pledge.organisationId] : [])),
   );
   return units.flatMap((unit) => {
     const unitHolders = holders.filter(({ role }) => role.organisationId === unit.id);
     const recipient =
       unitHolders.find(({ role }) => role.role === "cluster-voter") ??
       unitHolders.find(({ role }) => role.role === "reviewer");
-    return recipient && !signedUnitIds.has(unit.id) ? [{ ...recipient, unit }] : [];
+    const hasSigned = [unit.id, ...unit.predecessors].some((id) => signedUnitIds.has(id));
+    return recipient && !hasSigned ? [{ ...recipient, unit }] : [];
   });
+}
+
+/**
+ * Builds an invitation for each invitee who has no link for their seat: after a merger, a handover
+ * or a new address. Without one, the pledge is on nobody's home page.
+ */
+export async function buildMissingPledgeInvitations(
+  deps: Pick<Deps, "clock" | "hasher" | "publicUrl" | "taskSources">,
+  year: CampaignYear,
+  invitees: readonly Invitee[],
+): Promise<Mail[]> {
+  const mails = await mapInBatches(invitees, async (invitee) => {
+    const { unit, person, role } = invitee;
+    const links = await deps.taskSources.listLinksSentTo(person.email, deps.clock.now());
+    const isInvited = links.some(
+      (link) =>
+        link.purpose === "pledge" &&
+        link.subjectId === year.id &&
+        link.organisationId === unit.id &&
+        link.role === role.role,
+    );
+    const seat = deps.hasher([unit.id, role.role, role.from, person.email].join(" ")).slice(0, 12);
+    const round = { name: `seat-${seat}`, again: false };
+    return isInvited ? [] : [buildPledgeInvitation(deps, year, invitee, round)];
+  });
+  return mails.flat();
 }
 
 export function buildPledgeInvitation(

@@ -176,6 +176,8 @@ const sessionPreviews = (seen: typeof deps) => {
 
 it("rarely used pages need few database reads regardless of data volume", () =>
   expectFewReads(deps, meter, pageRequests(deps), {
+    // It counts every kind of work that a merger moves.
+    moreRequests: { "a merger, looked over": 12 },
     longerChains: {
       "what was typed in for a member": 6,
     },

@@ -19,6 +19,8 @@ const pageReadBudget = {
 type Limits = Partial<ReadMetrics> & {
   /** The exact number of sequential requests, by page, where it exceeds the `chain` limit. */
   readonly longerChains?: Readonly<Record<string, number>>;
+  /** The number of requests, by page, where it exceeds the `requests` limit. */
+  readonly moreRequests?: Readonly<Record<string, number>>;
 };
 
 /**
@@ -29,7 +31,7 @@ export const expectFewReads = async (
   deps: Pick<StoredFixture, "databaseFile" | "keep">,
   meter: ReturnType<typeof inProcessReadMeter>,
   pages: Readonly<Record<string, () => Promise<Partial<Reply>>>>,
-  { longerChains = {}, ...overrides }: Limits = {},
+  { longerChains = {}, moreRequests = {}, ...overrides }: Limits = {},
 ): Promise<void> => {
   const limits = { ...pageReadBudget, ...overrides };
   const restore = deps.keep();
@@ -49,8 +51,9 @@ export const expectFewReads = async (
   const [few = {}, many = {}] = measured;
   for (const [name, reads] of Object.entries(many)) {
     expectChain(name, reads.chain, limits.chain, longerChains);
+    const allowed = { ...limits, requests: moreRequests[name] ?? limits.requests };
     for (const figure of ["requests", "items", "kilobytes"] as const)
-      expect.soft(reads[figure], `${name}: ${figure}`).toBeLessThanOrEqual(limits[figure]);
+      expect.soft(reads[figure], `${name}: ${figure}`).toBeLessThanOrEqual(allowed[figure]);
     // Allows for timing: a read that just misses a batch becomes a separate request.
     expect(Math.abs(reads.requests - few[name]!.requests), name).toBeLessThanOrEqual(3);
   }

@@ -17,7 +17,7 @@ const messages = {
   merged: (before: string, after: string, day: string) =>
     `Từ ngày ${day}, ${before} nhập vào ${after}.`,
   goesOn: (role: string) =>
-    `Ông/bà tiếp tục ${role} tại liên minh mới. Hồ sơ đang chờ đã chuyển sang đó; về từng hồ sơ, ông/bà nhận thư riêng với đường dẫn mới. Ông/bà vẫn đăng nhập bằng địa chỉ thư này.`,
+    `Ông/bà tiếp tục ${role} tại liên minh mới. Hồ sơ đang chờ đã chuyển sang đó; về từng hồ sơ, ông/bà nhận thư riêng với đường dẫn mới. Giao ước thi đua mà một liên minh cũ đã ký được tính cho liên minh mới; nếu còn phải ký, sẽ có thư mời mới. Ông/bà vẫn đăng nhập bằng địa chỉ thư này.`,
   ends: (role: string, next: string) =>
     `Liên minh mới chỉ có một phiếu trong cụm, và ${next} ${role} thay cho cả các liên minh cũ. Phần việc này của ông/bà đã kết thúc; ông/bà không cần làm gì thêm.`,
   wrong: "Nếu thấy điều gì không đúng, xin gọi số điện thoại ở cuối thư.",

@@ -23,5 +23,7 @@ export type MergeEffects = {
     /** Too few members remain for a secret ballot. */
     readonly isTooSmall: boolean;
   })[];
+  /** The years whose registration is still open on the merger's day, with the alliances that signed. */
+  readonly pledges: readonly { readonly year: number; readonly signedBy: readonly string[] }[];
   readonly sessions: readonly { readonly title: string; readonly closesAt: Instant }[];
 };

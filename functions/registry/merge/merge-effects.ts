@@ -23,13 +23,23 @@ export async function previewMergeEffects(
   const nameOf = (id: string) => predecessors.find((alliance) => alliance.id === id)?.name ?? id;
   const isPredecessor = (id: string) => successor.predecessors.includes(id);
 
-  const [units, holders, clusters, open, nominations] = await Promise.all([
+  const [units, holders, clusters, open, nominations, years] = await Promise.all([
     mapInBatches(predecessors, ({ province }) => registry.countUnits(province, today)),
     mapInBatches(predecessors, ({ id }) => registry.listHoldersByOrganisation(id, today)),
     registry.listClusters(Number(successor.from.slice(0, 4))),
     loadOpenClusterSessions(deps),
     countNominationsInProgress(deps, isPredecessor),
+    registry.listCampaignYears(),
   ]);
+  const pledges = await mapInBatches(
+    years.filter(({ until }) => until >= successor.from),
+    async (year) => ({
+      year: year.year,
+      signedBy: (await registry.findPledges(year, successor.predecessors)).flatMap((pledge) =>
+        pledge.signed ? nameOf(pledge.organisationId) : [],
+      ),
+    }),
+  );
   const seats = holders.flat().map(({ role }) => role);
   const people = new Map(holders.flat().map(({ person: { id, name } }) => [id, name]));
   const personName = (id: string) => people.get(id) ?? id;
@@ -57,6 +67,7 @@ export async function previewMergeEffects(
         isTooSmall:
           members.filter((id) => !isPredecessor(id)).length + 1 < sessionRules.minVotersForSecrecy,
       })),
+    pledges,
     sessions: affectedSessions.map(({ title, closesAt }) => ({ title, closesAt })),
   };
 }

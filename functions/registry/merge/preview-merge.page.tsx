@@ -46,6 +46,13 @@ export const PreviewMergePage = (props: Props) => {
         ]}
       />
       <SeatsSection {...props} />
+      {effects.pledges.map(({ year, signedBy }) => (
+        <p>
+          {signedBy.length === 0
+            ? messages.pledgeUnsigned(year)
+            : messages.pledgeSigned(year, signedBy.join("; "))}
+        </p>
+      ))}
       <VotingSections {...props} />
       <ConfirmMergeForm {...props} />
     </Layout>

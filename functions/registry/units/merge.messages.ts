@@ -45,6 +45,10 @@ export const mergeMessages = defineMessages({
       afterMerger: "Từ ngày sáp nhập",
       continues: "Tiếp tục tại liên minh mới",
       ends: (next: string) => `Thôi giữ; ${next} bỏ phiếu`,
+      pledgeUnsigned: (year: number) =>
+        `Giao ước thi đua năm ${year}: chưa liên minh nào ký. Nếu đến ngày sáp nhập vẫn vậy, đường dẫn cũ hết hiệu lực và liên minh mới nhận thư mời mới.`,
+      pledgeSigned: (year: number, names: string) =>
+        `Giao ước thi đua năm ${year}: ${names} đã ký. Giao ước đó được tính cho liên minh mới; không ai phải ký thêm.`,
       clusters: "Cụm thi đua",
       cluster: (name: string, members: string) => `${name}: liên minh mới thay ${members}.`,
       leads: "Liên minh mới giữ vai trò cụm trưởng hoặc cụm phó.",
@@ -125,6 +129,10 @@ export const mergeMessages = defineMessages({
       afterMerger: "From the day of the merger",
       continues: "Continues at the new alliance",
       ends: (next: string) => `Ends; ${next} votes`,
+      pledgeUnsigned: (year: number) =>
+        `Pledge of ${year}: none of these alliances has signed. Unless one does before the merger, the old links stop working and the new alliance is invited again.`,
+      pledgeSigned: (year: number, names: string) =>
+        `Pledge of ${year}: signed by ${names}. It counts for the new alliance, so no one else has to sign.`,
       clusters: "Clusters",
       cluster: (name: string, members: string) => `${name}: the new alliance replaces ${members}.`,
       leads: "The new alliance leads the cluster, or is its deputy.",

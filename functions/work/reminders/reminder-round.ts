@@ -8,7 +8,15 @@ export type ReminderDeps = Parameters<typeof loadSubmissionBlockers>[0] &
   DossierDeps &
   Pick<
     Deps,
-    "clock" | "earlierAwards" | "links" | "mailer" | "mailRecords" | "publicUrl" | "stalls"
+    | "clock"
+    | "earlierAwards"
+    | "hasher"
+    | "links"
+    | "mailer"
+    | "mailRecords"
+    | "publicUrl"
+    | "stalls"
+    | "taskSources"
   >;
 
 /** A reminder that has fallen due. `number` is in the emails' ids, so that each is sent once. */

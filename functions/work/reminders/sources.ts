@@ -5,12 +5,14 @@ import { endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
 import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import { listPledgeInvitees } from "../../campaigns/pledge-invitations.ts";
+import {
+  buildMissingPledgeInvitations,
+  listPledgeInvitees,
+} from "../../campaigns/pledge-invitations.ts";
 import { loadFrozenAwardees } from "../../decisions/record/listed-nominations.ts";
 import { alignSignatureDeadline } from "../../decisions/signer/align-signature-deadline.ts";
 import { confirmationWork } from "../../nominations/head-confirmation/confirmation-work.rules.ts";
 import { groupObjections } from "../../objections/answer/objection-work.rules.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { completeUnitJoin } from "../../registry/joining/complete-unit-join.ts";
 import { loadJoinRecord } from "../../registry/joining/join-approval.ts";
 import { listNoticeRecipients } from "../../votes/session/notice-recipients.rules.ts";
@@ -18,6 +20,7 @@ import { listWork } from "../kinds.rules.ts";
 import { loadDraftProgress } from "./draft-emails.ts";
 import { type Findings, followUp } from "./follow-up.ts";
 import type { ReminderDeps } from "./reminder-round.ts";
+import { sendNewMails } from "./send-new-mails.ts";
 
 /** The sweep's steps that list records and follow up their work. Each returns the number of emails. */
 export const workSources = [
@@ -57,20 +60,25 @@ async function followUpJoinRequests(deps: ReminderDeps, { findings, attemptEach 
   return total(sent);
 }
 
-/** Only the alliances of the year's clusters are reminded. */
+/** Only the alliances of the year's clusters are invited and reminded. */
 async function followUpPledges(deps: ReminderDeps, { findings, attemptEach }: SourceRun) {
   const today = toLocalDate(deps.clock.now());
   const years = (await deps.registry.listCampaignYears()).filter(({ until }) => today <= until);
-  const perYear = await mapInBatches(years, async (year) =>
-    (await listPledgeInvitees(deps, year)).map(({ unit, role: seat }) => ({
+  const perYear = await attemptEach("Follow up pledges", years, async (year) => {
+    const invitees = await listPledgeInvitees(deps, year);
+    const records = invitees.map(({ unit, role: seat }) => ({
       type: "pledge" as const,
       id: unit.id,
       record: { year, seat, pledge: undefined },
-    })),
-  );
-  return total(
-    await attemptEach("Remind of pledge", perYear.flat(), (one) => followUp(deps, findings, one)),
-  );
+    }));
+    const reminded = await attemptEach("Remind of pledge", records, (one) =>
+      followUp(deps, findings, one),
+    );
+    // After the reminders, which carry a link too.
+    const missing = await buildMissingPledgeInvitations(deps, year, invitees);
+    return total(reminded) + (await sendNewMails(deps, missing));
+  });
+  return total(perYear);
 }
 
 /** The sweep has no access to the ballot boxes, so neither its emails nor its log can show who voted. */
