@@ -8,6 +8,7 @@ import type { SeatChangeStore } from "./seat-changes.ts";
 import type { SessionHead } from "../../schemas/work/work-records.ts";
 import type { EarlierAward } from "../../schemas/earlier-awards/earlier-award.ts";
 import type { CampaignYear } from "../../schemas/registry/pledge.ts";
+import type { SilentVote } from "../../schemas/runtime/operation.ts";
 
 /** The reads, across subjects, from which a person's list of tasks is built. */
 export type TaskSources = {
@@ -28,6 +29,7 @@ export type TaskSources = {
   readonly listUnsubmittedIds: (allianceId: string, limit: number) => Promise<Id[]>;
   /** Finds a session without its lists of voters and nominees. */
   readonly findSessionHead: (id: Id) => Promise<SessionHead | undefined>;
+  readonly listSilentVotes: () => Promise<SilentVote[]>;
   readonly findCampaignYear: (id: string) => Promise<CampaignYear | undefined>;
   readonly findProposal: SeatChangeStore["find"];
   readonly findEarlierAward: (unitId: string, id: Id) => Promise<EarlierAward | undefined>;

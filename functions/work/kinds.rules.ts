@@ -24,6 +24,7 @@ import { proposalWork } from "../registry/second-approval/proposal-work.rules.ts
 import { ballotWork } from "../votes/ballot/ballot-work.rules.ts";
 import { voteOpeningWork } from "../votes/open/opening-work.rules.ts";
 import { tieWork } from "../votes/tie/tie-work.rules.ts";
+import { turnoutWork } from "../votes/turnout/turnout-work.rules.ts";
 import type { WorkKind } from "./kinds.messages.ts";
 
 /** An obligation of a kind that has labels. */
@@ -49,6 +50,7 @@ const kinds: {
   decision: [signatureWork],
   objection: [objectionWork],
   session: [ballotWork],
+  turnout: [turnoutWork],
   link: [tieWork, proposalWork, factsWork, scoreCheckWork, questionWork],
   join: [joinWork],
   earlierAward: [earlierAwardWork],

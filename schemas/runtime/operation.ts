@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { Id, Instant } from "../primitives.ts";
+import { Seat } from "../registry/registry.ts";
 
 /** A ballot's request ends within ten seconds. A receipt that is queued for longer was left behind. */
 export const receiptGraceSeconds = 15;
@@ -16,6 +17,8 @@ export const SilentVote = z.object({
   closed: z.boolean(),
   /** The closing time, if members do vote, but too few for a result. That is no fault of the system. */
   atRiskUntil: Instant.optional(),
+  /** The seat that chairs the vote. */
+  chair: Seat.optional(),
 });
 export type SilentVote = z.infer<typeof SilentVote>;
 

@@ -19,6 +19,7 @@ import type { SeatProposal } from "../registry/seat-change.ts";
 import type { Session, SessionSummary } from "../votes/session.ts";
 import type { StageRecord, Stall } from "../nominations/stage.ts";
 import type { Party } from "./obligation.ts";
+import type { SilentVote } from "../runtime/operation.ts";
 
 /** What decides whether a nomination's vote can be opened. */
 export type VoteConditions = {
@@ -74,6 +75,8 @@ export type WorkRecords = {
     readonly roundStartedAt?: Instant;
     readonly isDeputy?: boolean;
   };
+  /** A session in which the last check found too few ballots. */
+  readonly turnout: { readonly vote: SilentVote; readonly session: SessionSummary };
   /** An emailed request, with the one record that fits its purpose. */
   readonly link: {
     readonly link: NewLink & { readonly issuedAt?: Instant };

@@ -160,8 +160,14 @@ const findSilentVotes = async (
     const atRiskUntil = silence === "at-risk" ? session.closesAt : undefined;
     if (before && silenceOf(before) === silence && before.atRiskUntil === atRiskUntil)
       return [before];
-    await warnOfSilence(deps, session, silence);
-    const vote = { sessionId: id, title: session.title, since: now, closed: silence === "closed" };
+    const chair = await warnOfSilence(deps, session, silence);
+    const vote = {
+      sessionId: id,
+      title: session.title,
+      since: now,
+      closed: silence === "closed",
+      chair,
+    };
     if (atRiskUntil !== undefined) return [{ ...vote, atRiskUntil }];
     log("warn", "Almost nobody has voted", { recordId: id, metric: "SilentVotes" });
     return [vote];

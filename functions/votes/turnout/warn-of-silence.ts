@@ -7,15 +7,16 @@ import type { Deps } from "../../ports/deps.ts";
 import { buildSilenceMail } from "./silence.mails.ts";
 import type { Silence } from "./silence.rules.ts";
 
-/** Emails a silent vote's chair, the desk and the person who opened it. Idempotent. */
+/** Emails a silent vote's chair, the desk and the person who opened it. Returns the chair's seat. Idempotent. */
 export async function warnOfSilence(
   { clock, mailer, publicUrl, registry }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
   silence: Silence,
-): Promise<void> {
+): Promise<Seat> {
   const desk: Seat = { role: "desk", organisationId: nationalAllianceId };
   const url = `${publicUrl}${routes.session(session.id)}`;
-  for (const seat of [await findChairSeat(registry, session), desk]) {
+  const chair = await findChairSeat(registry, session);
+  for (const seat of [chair, desk]) {
     for (const { person } of await registry.listSeatHolders(seat, toLocalDate(clock.now())))
       await mailer.send(buildSilenceMail(session, person, silence, url));
   }
@@ -23,6 +24,7 @@ export async function warnOfSilence(
   // One whose roles have ended can no longer act.
   if (opener && (await registry.listSeatsByPerson(opener.id, toLocalDate(clock.now()))).length > 0)
     await mailer.send(buildSilenceMail(session, opener, silence, url));
+  return chair;
 }
 
 const findChairSeat = async (

@@ -30,6 +30,7 @@ import {
 } from "./load-registry-work.ts";
 import { maxRows, type PersonLists, queryLists } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
 
 /** What waits for a person, and the open or recent dossiers that they have passed on. */
 export type TaskOverview = {
@@ -56,6 +57,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
     loadStalledWork(deps, lists),
 
     loadLinkedWork(deps, viewer, lists.links),
+    loadTurnoutWork(deps, viewer),
     loadRequestWork(deps, viewer, lists),
     loadUnitWork(deps, viewer, lists, pendingOrganisations),
     loadRegistryWork(deps, lists),
@@ -142,6 +144,16 @@ async function loadStalledWork(deps: WorkDeps, { stalls, known }: PersonLists) {
     );
   });
   return markCut(work, stalls.hasMore);
+}
+
+async function loadTurnoutWork({ clock, taskSources }: WorkDeps, viewer: Viewer): Promise<Work[]> {
+  if (!findViewerSeat(viewer, ["desk", "cluster-voter", "council-chair"])) return [];
+  const votes = (await taskSources.listSilentVotes()).filter(({ closed }) => !closed);
+  const perVote = votes.map(async (vote) => {
+    const session = await taskSources.findSessionHead(vote.sessionId);
+    return session ? listWork("turnout", { vote, session }, clock.now()) : [];
+  });
+  return (await Promise.all(perVote)).flat();
 }
 
 async function loadMissedWork(

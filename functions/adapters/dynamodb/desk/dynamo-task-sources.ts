@@ -18,6 +18,7 @@ import { passedOnPrefix, taskPartitions } from "./task-keys.ts";
 import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
 import { CampaignYear } from "../../../../schemas/registry/pledge.ts";
+import { OperationStatus } from "../../../../schemas/runtime/operation.ts";
 
 const maxLinks = 100;
 
@@ -76,6 +77,8 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
       return rows.map(({ id }) => id);
     },
     findSessionHead: (id) => table.get(SessionHead, keys.session(id)),
+    listSilentVotes: async () =>
+      (await table.get(OperationStatus, keys.operation()))?.silentVotes ?? [],
     findCampaignYear: (id) => table.get(CampaignYear, keys.campaignYear(id)),
     findProposal: dynamoSeatChanges(table).find,
     findEarlierAward: (unitId, id) => table.get(EarlierAward, entryKeys.earlierAward(unitId, id)),
