@@ -49,7 +49,14 @@ type RegistryMessages = {
   /** Success notices, by the action just completed. */
   readonly notices: Readonly<
     Record<
-      "appointed" | "corrected" | "days" | "ended" | "season" | "withdrawn",
+      | "appointed"
+      | "corrected"
+      | "days"
+      | "ended"
+      | "pledgeOptional"
+      | "pledgeRequired"
+      | "season"
+      | "withdrawn",
       { readonly title: string; readonly next: string }
     >
   >;
@@ -191,8 +198,16 @@ export const registryMessages = defineMessages<RegistryMessages>({
         next: "Có hiệu lực ngay. Người đó được báo qua thư, ở cả địa chỉ cũ và địa chỉ mới.",
       },
       days: {
-        title: "Đã đổi ngày nhận hồ sơ",
-        next: "Có hiệu lực ngay: trang của hợp tác xã ghi hạn mới.",
+        title: "Đã lưu đợt xét",
+        next: "Ngày nhận hồ sơ và số ngày công khai có hiệu lực ngay.",
+      },
+      pledgeOptional: {
+        title: "Đã lưu đợt xét: không bắt buộc ký giao ước thi đua",
+        next: "Từ bây giờ, đơn vị chưa ký giao ước cũng được đề nghị. Ngày đã đổi, nếu có, cũng có hiệu lực ngay.",
+      },
+      pledgeRequired: {
+        title: "Đã lưu đợt xét: bắt buộc ký giao ước thi đua",
+        next: "Từ bây giờ, đơn vị phải ký giao ước mới được đề nghị cờ và danh hiệu thi đua. Ngày đã đổi, nếu có, cũng có hiệu lực ngay.",
       },
       ended: {
         title: "Đã ghi thôi giữ vai trò",
@@ -215,7 +230,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       campaign: "Phong trào",
       between: (from, until) => `${from} – ${until}`,
       again: "Mở lại cho năm sau",
-      changeDates: "Đổi ngày",
+      changeDates: "Đổi ngày, điều kiện",
       published: "Danh sách công khai",
       none: "Chưa có đợt xét nào.",
     },
@@ -349,8 +364,16 @@ export const registryMessages = defineMessages<RegistryMessages>({
         next: "The change takes effect now. The person is notified by email at both the old and the new address.",
       },
       days: {
-        title: "The dates were changed",
-        next: "They take effect now; cooperatives see them on their pages.",
+        title: "The season was saved",
+        next: "Its dates and its publication period take effect now.",
+      },
+      pledgeOptional: {
+        title: "The season was saved: the pledge is optional",
+        next: "From now on, a unit without a pledge can be nominated. Any new dates apply too.",
+      },
+      pledgeRequired: {
+        title: "The season was saved: the pledge is required",
+        next: "From now on, a unit needs a signed pledge to be nominated for a flag or title. Any new dates apply too.",
       },
       ended: {
         title: "The end of the role was recorded",
@@ -373,7 +396,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       campaign: "Campaign",
       between: (from, until) => `${from} – ${until}`,
       again: "Open it for the next year",
-      changeDates: "Change its dates",
+      changeDates: "Change dates and conditions",
       published: "Published nominees",
       none: "There are no seasons yet.",
     },

@@ -33,11 +33,11 @@ export const seasonMessages = defineMessages({
     act: "Mở đợt xét",
     back: "Về danh bạ",
     days: {
-      title: "Đổi ngày của đợt xét",
+      title: "Đổi ngày và điều kiện của đợt xét",
       lead: "Hồ sơ đã có được giữ nguyên. Phong trào của đợt tự kéo dài theo.",
       reason: "Lý do",
       reasonHint: "Ví dụ: gia hạn theo đề nghị của các tỉnh. Lý do được ghi vào nhật ký.",
-      act: "Lưu ngày mới",
+      act: "Lưu thay đổi",
       errors: {
         past: "Chọn ngày từ hôm nay trở đi",
         reason: "Ghi lý do, từ 5 đến 500 ký tự",
@@ -89,12 +89,12 @@ export const seasonMessages = defineMessages({
     act: "Open the season",
     back: "Back to the registry",
     days: {
-      title: "Change a season’s dates",
+      title: "Change a season’s dates and conditions",
       lead: "Existing dossiers are kept. The season’s campaign is extended to match.",
       reason: "Reason",
       reasonHint:
         "For example: more time, as the provinces requested. This is recorded in the log.",
-      act: "Save the new dates",
+      act: "Save the changes",
       errors: {
         past: "Choose today or a later day",
         reason: "Enter a reason of 5 to 500 characters",

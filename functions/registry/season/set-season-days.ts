@@ -21,6 +21,8 @@ import { SeasonDaysPage } from "./season-days.page.tsx";
 
 const dependencies = [providers.clock, providers.registry];
 
+const pledgeNotices = { optional: "pledgeOptional", required: "pledgeRequired" } as const;
+
 /**
  * Changes a season's closing date, or also its opening date if it has not begun. A reason is
  * required, and the campaign is extended to match.
@@ -48,6 +50,8 @@ export function setSeasonDays(
       save: async (values) => {
         const season = withNewDays(existing, values);
         const { reason } = values;
+        const pledge = pledgeSetting(season);
+        const isPledgeChanged = pledge !== pledgeSetting(existing);
         // A resubmitted form changes nothing, so nothing is written.
         if (canonicalJson(season) !== canonicalJson(existing)) {
           const campaigns = extendCampaignToCover(
@@ -60,9 +64,7 @@ export function setSeasonDays(
             reason,
             opens: season.opens,
             closes: season.closes,
-            ...(pledgeSetting(season) !== pledgeSetting(existing) && {
-              pledge: pledgeSetting(season),
-            }),
+            ...(isPledgeChanged && { pledge }),
           };
           await registry.saveEdit(
             { seasons: [season], campaigns: [...campaigns] },
@@ -74,7 +76,8 @@ export function setSeasonDays(
             },
           );
         }
-        return `${routes.registry()}?year=${season.year}&said=days`;
+        const said = isPledgeChanged ? pledgeNotices[pledge] : "days";
+        return `${routes.registry()}?year=${season.year}&said=${said}`;
       },
     });
   });

@@ -8,6 +8,8 @@ export const registryNotices = [
   "corrected",
   "days",
   "ended",
+  "pledgeOptional",
+  "pledgeRequired",
   "season",
   "withdrawn",
 ] as const;

@@ -4,6 +4,7 @@ import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
+import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeAll(async () => {
@@ -76,4 +77,19 @@ it("shows field errors, and refuses a reviewer and an unknown season", async () 
   await expect(requestDays(undefined, "desk", "khong-co")).rejects.toMatchObject({
     name: "NotFound",
   });
+});
+
+it("confirms a change of the pledge setting by name", async () => {
+  const confirm = async (pledge: string) => {
+    const { location = "" } = await requestDays({
+      closes: "2026-01-15",
+      reason: "Theo Luật",
+      pledge,
+    });
+    const query = new URLSearchParams(location.split("?")[1]);
+    return parsePage(await showRegistry(deps, aSignedInRequest(signedInAs("desk"), { query })))
+      .text;
+  };
+  expect(await confirm("optional")).toContain("đợt xét: không bắt buộc ký giao ước");
+  expect(await confirm("required")).toContain("đợt xét: bắt buộc ký giao ước");
 });
