@@ -27,7 +27,7 @@ const NewSeason = Season.extend({
 });
 
 /** The version of the registry's storage layout. Raising it makes a data file load again. */
-export const registryLayoutVersion = 12;
+export const registryLayoutVersion = 13;
 
 /** The contents of a registry data file. Loading it is idempotent. */
 export const RegistryFile = z.object({

@@ -12,7 +12,7 @@ import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
-import { buildSeatKey, buildPersonWrite, buildSeatWrites } from "../registry/registry-writes.ts";
+import { buildSeatKey, buildPersonWrites, buildSeatWrites } from "../registry/registry-writes.ts";
 
 /** Creates the registry's methods that end a seat holder's term, with or without a successor. */
 export const createSeatTermMethods = (
@@ -51,7 +51,7 @@ export const createSeatTermMethods = (
             writes: [
               ...buildSeatWrites(from),
               ...buildSeatWrites(to),
-              buildPersonWrite(successor),
+              ...buildPersonWrites(successor),
               ...(proposal ? [buildProposalWrite(proposal)] : []),
               ...buildOutboxWrites(mails ?? [], clock.now()),
             ],

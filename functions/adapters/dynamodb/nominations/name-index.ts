@@ -62,6 +62,31 @@ export function buildNameStartQuery(start: string) {
   return prefix === "" ? undefined : ({ index: "byHolder", partition, prefix } as const);
 }
 
+const maxMiddleNames = 4;
+
+const getMiddleNamePartition = (word: string) => `PEOPLE-WITH#${word.slice(0, 200)}`;
+
+/**
+ * Builds a lookup row for each word between the first and the last of a person's name. The rows of
+ * an earlier name stay, so a search compares the person's present name.
+ */
+export function buildMiddleNameWrites({ id, name }: NamedRecord) {
+  const words = new Set(normalisePersonForSearch(name).split(" ").slice(1, -1));
+  return [...words]
+    .slice(0, maxMiddleNames)
+    .map((word) => ({ put: { PK: getMiddleNamePartition(word), SK: id, id, name } }));
+}
+
+/** Most names have one of these, so any other word narrows a search more. */
+const commonMiddleNames = ["thi", "van"];
+
+/** Builds the query for people who have the search's last telling word in the middle of their name. */
+export function buildMiddleNameQuery(search: string) {
+  const words = normalisePersonForSearch(search).split(" ");
+  const word = words.findLast((one) => !commonMiddleNames.includes(one)) ?? words[0] ?? "";
+  return word === "" ? undefined : { partition: getMiddleNamePartition(word) };
+}
+
 export const matchesNameSuffix = (name: string, suffix: string): boolean =>
   getNamePartition("PEOPLE", name) === getNamePartition("PEOPLE", suffix) &&
   reverseName(name).startsWith(reverseName(stripTitles(suffix)));

@@ -35,7 +35,7 @@ import {
   writeWithSeatLog,
 } from "../seats/dynamo-seat-log.ts";
 import { type ItemKey, keys, indexPartitions } from "../keys.ts";
-import { buildPersonNameKeys } from "../nominations/name-index.ts";
+import { buildMiddleNameWrites, buildPersonNameKeys } from "../nominations/name-index.ts";
 import { buildObjectionWrite } from "../publications.ts";
 import {
   buildSeatListWrites,
@@ -176,6 +176,7 @@ const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => 
       at: keys.person(person.id),
       set: buildPersonNameKeys(person),
     })),
+    ...people.flatMap(buildMiddleNameWrites),
     ...roles
       .flat()
       .flatMap((role): TableWrite[] => [

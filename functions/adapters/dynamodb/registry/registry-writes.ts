@@ -14,7 +14,11 @@ import {
 import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import { isListedOrganisation, isJoinRequestPending } from "../../../platform/pure/join-status.ts";
 import { type ItemKey, keys, indexPartitions } from "../keys.ts";
-import { buildNameIndexKeys, buildPersonNameKeys } from "../nominations/name-index.ts";
+import {
+  buildMiddleNameWrites,
+  buildNameIndexKeys,
+  buildPersonNameKeys,
+} from "../nominations/name-index.ts";
 import type { TableWrite } from "../table-writes.ts";
 
 type Put = Extract<TableWrite, { readonly put: unknown }>;
@@ -36,15 +40,18 @@ export const buildAwardKey = ({
     namesake === undefined ? nominee : `${nominee}\n${namesake}`,
   );
 
-/** Builds the write for a person, indexed by email address and name. */
-export const buildPersonWrite = (person: Person): Put => ({
-  put: {
-    ...keys.person(person.id),
-    ...buildEmailIndexKeys(person),
-    ...buildPersonNameKeys(person),
-    ...person,
+/** Builds the writes for a person, indexed by email address and name. */
+export const buildPersonWrites = (person: Person): Put[] => [
+  {
+    put: {
+      ...keys.person(person.id),
+      ...buildEmailIndexKeys(person),
+      ...buildPersonNameKeys(person),
+      ...person,
+    },
   },
-});
+  ...buildMiddleNameWrites(person),
+];
 
 export function buildEmailIndexKeys({ id, email }: Pick<Person, "email" | "id">) {
   return { placePK: indexPartitions.placeOfEmail(email), placeSK: `${email.toLowerCase()}#${id}` };
@@ -203,7 +210,7 @@ export const buildRegistryWrites = (file: RegistryFile): TableWrite[] => [
     buildOrganisationWrite(organisation),
     ...buildUnitNameWrites(organisation),
   ]),
-  ...file.people.map(buildPersonWrite),
+  ...file.people.flatMap(buildPersonWrites),
   ...file.roles.flatMap(buildSeatWrites),
   ...file.clusters.map((cluster) => ({
     put: {

@@ -8,7 +8,11 @@ import {
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Page } from "../../../ports/paging.ts";
 import { indexPartitions, keys } from "../keys.ts";
-import { buildNameQuery, buildNameStartQuery } from "../nominations/name-index.ts";
+import {
+  buildMiddleNameQuery,
+  buildNameQuery,
+  buildNameStartQuery,
+} from "../nominations/name-index.ts";
 import type { WorkTable } from "../work-table.ts";
 import { SeatListRow } from "../registry/registry-writes.ts";
 import { findFilterWord } from "../registry/unit-names.ts";
@@ -28,13 +32,19 @@ type Found<Item> = { readonly items: readonly Item[]; readonly hasMore: boolean 
 
 /** Finds all seats, including past ones, of the people and units that match a search. */
 export async function searchSeatsByName(table: WorkTable, name: string) {
-  const byEnd = await Promise.all([
+  const [byMiddle, ...byEnd] = await Promise.all([
+    findPeopleByMiddleName(table, name),
     findFirst(table, Person, buildNameQuery("PEOPLE", name)),
     findFirst(table, Organisation.pick({ id: true }), buildNameQuery("UNITS", name)),
   ]);
-  const [people, units] = byEnd.some(({ items }) => items.length > 0)
+  const [byEdge, units] = byEnd.some(({ items }) => items.length > 0)
     ? byEnd
     : await Promise.all([findPeopleByWords(table, name), findUnitsByWords(table, name)]);
+  const others = byMiddle.items.filter(({ id }) => !byEdge.items.some((one) => one.id === id));
+  const people = {
+    items: [...byEdge.items, ...others],
+    hasMore: byEdge.hasMore || byMiddle.hasMore,
+  };
   const seats = await table.getMany(SeatListRow, [
     ...people.items.slice(0, maxMatches).map(({ id }) => keys.personSeats(id)),
     ...units.items.slice(0, maxMatches).map(({ id }) => keys.organisationSeats(id)),
@@ -68,6 +78,21 @@ async function findFirst<Schema extends z.ZodType>(
 ): Promise<Found<z.output<Schema>>> {
   const items = query ? await table.queryAll(schema, { ...query, projection }, maxMatches + 1) : [];
   return { items, hasMore: false };
+}
+
+async function findPeopleByMiddleName(table: WorkTable, search: string): Promise<Found<Person>> {
+  const query = buildMiddleNameQuery(search);
+  if (!query) return { items: [], hasMore: false };
+  // Every row matches a search of one word.
+  const limit = search.trim().includes(" ") ? maxScannedRows : maxMatches + 1;
+  const page = await table.query(Person.pick({ id: true, name: true }), { ...query, limit });
+  const { items, hasMore } = selectMatches([page], search);
+  const firstKeys = items.slice(0, maxMatches).map(({ id }) => keys.person(id));
+  const people = await table.getMany(Person, firstKeys);
+  return {
+    items: people.filter(({ name }) => matchesSearch(name, search)),
+    hasMore: hasMore || items.length > maxMatches,
+  };
 }
 
 /** Finds people by the start of their name, or else by its words in any order. */
