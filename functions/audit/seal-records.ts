@@ -7,6 +7,7 @@ import { writeAuditCheckpoint } from "../platform/audit-checkpoint.ts";
 import { step } from "../platform/step.ts";
 import { indexOlderDecisions } from "./index-older-decisions.ts";
 import { boxCheckpointId } from "./checks/check-checkpoints.rules.ts";
+import { recoverSignedPlaces } from "./recover-signed-places.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -38,6 +39,7 @@ const indexDependencies = [
   providers.extractDecisionData,
   providers.issued,
   providers.readSignature,
+  providers.registry,
   providers.signingKey,
 ];
 
@@ -48,5 +50,6 @@ export const handler = step({
   run: inject([...dependencies, ...indexDependencies], async (deps) => {
     await checkpointRecords(deps);
     await indexOlderDecisions(deps);
+    await recoverSignedPlaces(deps);
   }),
 });

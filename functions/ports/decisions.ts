@@ -23,6 +23,9 @@ export type DecisionStore = {
    * conflict.
    */
   readonly saveMany: (decisions: readonly Decision[]) => Promise<void>;
+  /** Whether every older decision that needs `signedPlaces` has them. */
+  readonly arePlacesRecovered: () => Promise<boolean>;
+  readonly markPlacesRecovered: () => Promise<void>;
   /** Finds the decision whose issued file has this SHA-256 hash. */
   readonly findByFileHash: (sha256: string) => Promise<Decision | undefined>;
   /**

@@ -23,6 +23,8 @@ const series = "QĐ-LMHTXVN";
 const Counter = z.object({ last: z.int().nonnegative(), version: z.int() });
 const DecisionPointer = z.object({ decisionId: Id });
 
+const recoveredPlacesKey = { PK: "SIGNED-PLACES", SK: "RECOVERED" };
+
 const finalStates: readonly Decision["state"][] = ["published", "cancelled"];
 
 const seasonQuery = (seasonId: string) => ({
@@ -117,6 +119,9 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
       return { ...decision, version: decision.version + 1 };
     },
     saveMany: (decisions) => table.write(decisions.flatMap(buildDecisionWrites)),
+    arePlacesRecovered: async () =>
+      (await table.get(z.object({}), recoveredPlacesKey)) !== undefined,
+    markPlacesRecovered: () => table.write([{ put: recoveredPlacesKey }]),
     findByFileHash: async (sha256) => {
       const issued = await table.get(DecisionPointer, keys.issuedFile(sha256));
       return issued && find(issued.decisionId);

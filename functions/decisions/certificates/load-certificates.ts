@@ -1,9 +1,10 @@
-import type { IssuedFile, SignedRecord } from "../../../schemas/decision.ts";
+import type { IssuedDocument, IssuedFile } from "../../../schemas/decision.ts";
 import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildCertificatesDocument } from "../document/certificates-document.rules.ts";
+import { readSignedPlaces } from "../document/signed-places.rules.ts";
 
 type CertificateQuery = {
   readonly decisionId: Id | undefined;
@@ -11,23 +12,32 @@ type CertificateQuery = {
   readonly only: Id | undefined;
   readonly isMock: boolean;
   /** Before data format 5 the registry kept no former addresses, so only the signed file has them. */
-  readonly readSignedRecord?: (file: IssuedFile) => Promise<SignedRecord | undefined>;
+  readonly readSignedDocument?: (file: IssuedFile) => Promise<IssuedDocument | undefined>;
 };
 
 /** Loads the data that the PDF and the miniature share; undefined if there is nothing to print. */
 export async function loadCertificates(
   { decisions, registry, publicUrl }: Pick<Deps, "decisions" | "publicUrl" | "registry">,
-  { decisionId, only, isMock, readSignedRecord }: CertificateQuery,
+  { decisionId, only, isMock, readSignedDocument }: CertificateQuery,
 ): Promise<CertificatesDocument | undefined> {
   const decision = decisionId === undefined ? undefined : await decisions.find(decisionId);
   if (!decision) return undefined;
-  const [season, organisations, record] = await Promise.all([
+  const [season, organisations, paper] = await Promise.all([
     registry.findSeason(decision.seasonId),
     registry.findOrganisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
-    decision.file && readSignedRecord?.(decision.file),
+    decision.file && readSignedDocument?.(decision.file),
   ]);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
   const mode = isMock ? "mock" : "configured";
-  const facts = { decision, season, organisations, signedLines: record?.awardees, publicUrl };
+  const signedPlaces = paper
+    ? readSignedPlaces(paper, decision, season.kind)
+    : decision.signedPlaces;
+  const facts = {
+    decision: { ...decision, signedPlaces },
+    season,
+    organisations,
+    signedLines: paper?.record?.awardees,
+    publicUrl,
+  };
   return buildCertificatesDocument({ ...facts, mode }, only);
 }

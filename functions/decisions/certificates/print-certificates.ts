@@ -46,8 +46,7 @@ export async function printCertificates(
     decisionId,
     only: nomination?.id,
     isMock: pageContext.mock,
-    readSignedRecord: async (file) =>
-      deps.extractDecisionData(await deps.archive.read(file))?.record,
+    readSignedDocument: async (file) => deps.extractDecisionData(await deps.archive.read(file)),
   });
   if (!certificates) throw new NotFound("The decision has no matching certificate to print");
   const [holder] = certificates.holders;

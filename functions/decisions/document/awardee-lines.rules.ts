@@ -21,7 +21,7 @@ type AwardeeUnit = Pick<Organisation, "formerly" | "id" | "name" | "place">;
  * of the signed file, if given, take precedence over the registry.
  */
 export const currentAwardeeLines = (
-  decision: Pick<Decision, "approval" | "awardees" | "amends" | "amendedBy">,
+  decision: Pick<Decision, "approval" | "awardees" | "amends" | "amendedBy" | "signedPlaces">,
   organisations: readonly AwardeeUnit[],
   signedLines?: readonly PrintedAwardee[],
 ): CurrentAwardeeLine[] => {
@@ -61,13 +61,16 @@ export const applyAmendmentsToLines = (
  * signed. The place is omitted if the name already contains the province.
  */
 export const formatAwardeeLines = (
-  { awardees, approval }: Pick<Decision, "approval" | "awardees">,
+  { awardees, approval, signedPlaces }: Pick<Decision, "approval" | "awardees" | "signedPlaces">,
   organisations: readonly AwardeeUnit[],
 ): PrintedAwardee[] => {
   const units = new Map(organisations.map((unit) => [unit.id, asOf(unit, approval?.at)]));
-  return awardees.map((awardee) =>
-    formatAwardeeLine(awardee, units.get(awardee.nominee.organisationId)),
-  );
+  return awardees.map((awardee, index) => {
+    const unit = units.get(awardee.nominee.organisationId);
+    const { place: registered = "", ...line } = formatAwardeeLine(awardee, unit);
+    const place = signedPlaces?.[index] ?? registered;
+    return place === "" ? line : { ...line, place };
+  });
 };
 
 const formatAwardeeLine = (

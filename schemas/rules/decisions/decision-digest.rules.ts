@@ -2,12 +2,13 @@ import { Decision } from "../../decision.ts";
 import { digestWithout } from "../../values/audit-chain.ts";
 
 /**
- * Excluded from the digest: later amendments, which their own digests cover, and workflow
- * bookkeeping.
+ * Excluded from the digest: later amendments, which their own digests cover, what is copied from
+ * the signed file, and workflow bookkeeping.
  */
 const fieldsExcludedFromDigest = [
   "amendedBy",
   "pending",
+  "signedPlaces",
   "version",
   "taskToken",
   "resumed",
