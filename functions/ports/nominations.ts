@@ -87,7 +87,7 @@ export type NominationStore = {
    * Lists the nominations that are published at the given time, those whose publication ends
    * soonest first.
    */
-  readonly listPublished: (at: Instant, cursor?: string) => Promise<Page<PublishedNomination>>;
+  readonly listPublished: (at: Instant) => Promise<PublishedNomination[]>;
   /** Lists one page of an organisation's nominations, newest first. */
   readonly listByOwner: (
     ownerId: string,

@@ -6,8 +6,6 @@ import { keys, indexPartitions } from "./keys.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
-const pageSize = 50;
-
 /** Creates the nomination store's methods for published nominees and public objections to them. */
 export const createPublicationMethods = (
   table: WorkTable,
@@ -16,13 +14,11 @@ export const createPublicationMethods = (
     table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
   listOpenObjections: async () =>
     (await listDeskAlerts(table, Objection, "OBJECTION#")).toReversed(),
-  listPublished: (at, cursor) =>
-    table.query(PublishedNomination, {
+  listPublished: (at) =>
+    table.queryAll(PublishedNomination, {
       partition: keys.published("", "").PK,
       prefix: at,
       throughPrefix: "9",
-      limit: pageSize,
-      cursor,
     }),
 });
 

@@ -10,8 +10,6 @@ export const nomineesMessages = defineMessages({
     province: "Tỉnh, thành phố",
     until: "Nhận ý kiến đến hết ngày",
     object: "Gửi ý kiến",
-    more: "Xem tiếp",
-    first: "Về đầu danh sách",
   },
   en: {
     title: "Nominees open for comment",
@@ -22,7 +20,5 @@ export const nomineesMessages = defineMessages({
     province: "Province or city",
     until: "Until the end of",
     object: "Object",
-    more: "Show more",
-    first: "Back to the first page",
   },
 });

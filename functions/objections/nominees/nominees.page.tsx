@@ -8,6 +8,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { nomineesMessages } from "./nominees.messages.ts";
+import { PageLinks } from "../../platform/components/page-links.tsx";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -16,18 +17,10 @@ type Props = {
   readonly seasons: readonly Pick<Season, "id" | "name">[];
   /** Cursor of the next page. */
   readonly next: string | undefined;
-  readonly isFirstPage: boolean;
 };
 
 /** Renders the public list of nominees, grouped by season, each with a link to object. */
-export const NomineesPage = ({
-  pageContext,
-  nominees,
-  units,
-  seasons,
-  next,
-  isFirstPage,
-}: Props) => {
+export const NomineesPage = ({ pageContext, nominees, units, seasons, next }: Props) => {
   const { language } = pageContext;
   const messages = nomineesMessages[language];
   const unitName = ({ nominee }: PublishedNomination) =>
@@ -77,12 +70,7 @@ export const NomineesPage = ({
           </section>
         );
       })}
-      <div class="acts">
-        {next !== undefined && (
-          <a href={`${routes.nominees()}?after=${encodeURIComponent(next)}`}>{messages.more}</a>
-        )}
-        {!isFirstPage && <a href={routes.nominees()}>{messages.first}</a>}
-      </div>
+      <PageLinks next={next} />
     </Layout>
   );
 };

@@ -3,17 +3,27 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { NomineesPage } from "./nominees.page.tsx";
-import { compareNominees } from "../../../schemas/values/name-order.ts";
+import { compareNames, compareNominees } from "../../../schemas/values/name-order.ts";
+import { slicePage } from "../../platform/pure/slice-page.ts";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry];
 
-/** Shows the public list of nominees currently open for objections. */
+const pageSize = 50;
+
+/**
+ * Shows the public list of nominees currently open for objections. It is stored by closing day, so
+ * it is read whole to order it by name.
+ */
 export async function showNominees(
   { clock, nominations, registry }: DepsFrom<typeof dependencies>,
   { pageContext, query }: Pick<PageRequest, "pageContext" | "query">,
 ): Promise<Reply> {
-  const cursor = query.get("after") ?? undefined;
-  const { items, next } = await nominations.listPublished(clock.now(), cursor);
+  const published = (await nominations.listPublished(clock.now()))
+    .filter(({ state }) => state !== "closed")
+    .toSorted(
+      (a, b) => compareNames(a.seasonId, b.seasonId) || compareNominees(a.nominee, b.nominee),
+    );
+  const { items, next } = slicePage(published, pageSize, query.get("after"));
   const [units, seasons] = await Promise.all([
     registry.findOrganisations([...new Set(items.map(({ nominee }) => nominee.organisationId))]),
     Promise.all([...new Set(items.map(({ seasonId }) => seasonId))].map(registry.findSeason)),
@@ -23,11 +33,8 @@ export async function showNominees(
       pageContext,
       units,
       next,
-      isFirstPage: cursor === undefined,
       seasons: seasons.filter((season) => season !== undefined),
-      nominees: items
-        .filter(({ state }) => state !== "closed")
-        .toSorted((a, b) => compareNominees(a.nominee, b.nominee)),
+      nominees: items,
     }),
   );
 }
