@@ -10,6 +10,8 @@ export const ListedPerson = NominationDetails.extend({
   row: PositiveInt,
   merit: Merit.optional(),
   namesake: Nominee.shape.namesake,
+  /** Which of the unit's people of this name the row says it is, as typed. */
+  whichPerson: z.string().optional(),
 });
 export type ListedPerson = z.infer<typeof ListedPerson>;
 

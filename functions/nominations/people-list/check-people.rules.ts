@@ -1,5 +1,4 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { ListedPerson } from "../../../schemas/nominations/people-list.ts";
 import type {
@@ -12,14 +11,13 @@ import {
   normalisePersonName,
   normaliseUnitForMatch,
 } from "../../../schemas/values/normalise-text.ts";
-import { inferNamesake } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { DetailError } from "../report-content/details.rules.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
 import { isMeritTooLong } from "../report-content/merit.rules.ts";
 import { checkEligibility, type NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
 
-export type PeopleColumn = DetailField | "merit";
+export type PeopleColumn = DetailField | "merit" | "whichPerson";
 
 /**
  * A parsed row of the people spreadsheet, with the errors that the nomination form would report for
@@ -28,6 +26,8 @@ export type PeopleColumn = DetailField | "merit";
 export type PeopleSheetRow = {
   readonly person: ListedPerson;
   readonly errors: readonly DetailError[];
+  /** Why it is unclear which of several people of one name the row means. */
+  readonly identityProblem?: PersonProblem | undefined;
   readonly at: (column: PeopleColumn) => string;
 };
 
@@ -47,6 +47,8 @@ export type PersonProblem =
   | { readonly kind: "achievements-missing" }
   | { readonly kind: "merit-too-long"; readonly length: number }
   | { readonly kind: "nominated-already" }
+  | { readonly kind: "which-person"; readonly marks: readonly string[] }
+  | { readonly kind: "same-position" }
   | { readonly kind: "listed-above"; readonly row: number };
 
 /** An invalid cell of the people spreadsheet: its address, its content and the problem. */
@@ -80,7 +82,10 @@ export const validatePeopleRows = (
   const wrong = personRows.flatMap((row) => {
     const problems = [
       ...textProblems(row),
-      ...personProblems(row.person, { known: context, nominated, rows }),
+      // Until it is known who is meant, nothing can be said about their awards.
+      ...(row.identityProblem
+        ? [["whichPerson", row.identityProblem] as const]
+        : personProblems(row.person, { known: context, nominated, rows })),
     ];
     if (!rows.has(personKey(row.person))) rows.set(personKey(row.person), row.person.row);
     return problems.map(([column, problem]): InvalidPersonCell => ({
@@ -96,29 +101,6 @@ export const validatePeopleRows = (
   }));
   return { wrong, people, namesakes: findDuplicateNames([...context.nominated, ...people]) };
 };
-
-type KnownPerson = Pick<Nominee, "name" | "namesake" | "position">;
-
-/**
- * Marks each person whose name an earlier row, or one of the `rivals` for the same award, has with
- * another position. `known` are the unit's other people.
- */
-export function markNamesakes(
-  rows: readonly PeopleSheetRow[],
-  known: readonly KnownPerson[],
-  rivals: readonly KnownPerson[],
-): PeopleSheetRow[] {
-  const nameKey = ({ name }: KnownPerson): string => normalisePersonName(name);
-  const [knownByName, rivalsByName] = [Map.groupBy(known, nameKey), Map.groupBy(rivals, nameKey)];
-  return rows.map((row) => {
-    const person = { name: row.person.nomineeName, position: row.person.position };
-    const key = nameKey(person);
-    const earlier = rivalsByName.get(key) ?? [];
-    const { namesake } = inferNamesake(person, knownByName.get(key) ?? [], earlier);
-    rivalsByName.set(key, [...earlier, { ...person, namesake }]);
-    return namesake === undefined ? row : { ...row, person: { ...row.person, namesake } };
-  });
-}
 
 const personKey = ({ nomineeName, position }: PersonIdentity) =>
   `${normalisePersonName(nomineeName)}\n${normaliseUnitForMatch(position)}`;

@@ -24,12 +24,15 @@ export const peopleSheetText = {
     ...fields,
     nomineeName: nameOfIndividual,
     merit: meritMessages.vi.label,
+    whichPerson: "Nếu trùng tên, là ai",
   } satisfies Readonly<Record<PeopleColumn, string>>,
+  namesakeChoices: { first: "Người đầu tiên", another: "Người khác" },
   notes: [
     "Ghi vào trang “Danh sách”. Mỗi hàng là một người. Hệ thống không lấy dữ liệu ở trang này.",
     "Họ và tên: đúng như sẽ in trên bằng, kể cả dấu.",
     "Khen thưởng đã được nhận: để trống cũng được; khi đó hệ thống điền các khen thưởng Liên minh đã ghi nhận.",
     `${meritMessages.vi.label}: một câu, không quá ${maxMeritChars} ký tự. Nếu để trống, quyết định ghi câu chung.`,
+    "Nếu trùng tên, là ai: thường để trống. Khi đơn vị từng đề nghị người cùng họ tên, ghi “Người đầu tiên”, chức vụ đã ghi trước đây của người đó, hoặc “Người khác”.",
     "Thêm cột khác, như số thứ tự, cũng được; hệ thống bỏ qua các cột đó.",
     "Ví dụ:",
   ],
@@ -39,6 +42,7 @@ export const peopleSheetText = {
     achievements: "22 năm làm việc trong hợp tác xã; doanh thu năm 2021 tăng 20 %.",
     earlierAwards: "Bằng khen của Chủ tịch, 2019, 178/QĐ-LMHTXVN ngày 08/5/2019",
     merit: "Đã có 22 năm đóng góp xây dựng hợp tác xã",
+    whichPerson: "",
   } satisfies Readonly<Record<PeopleColumn, string>>,
 };
 
@@ -63,6 +67,10 @@ export const bySheetMessages = defineMessages({
     achievementsMissing: "Ghi thành tích của người này, ngắn gọn. Ví dụ: doanh thu tăng 20 %",
     nominated: "Đơn vị của ông/bà đã đề nghị cho người này trong đợt xét này; xóa hàng này",
     listedAbove: (row: number) => `Người này đã có ở hàng ${row}; xóa một hàng`,
+    whichPerson: (column: string, choices: string) =>
+      `Chưa rõ đây là ai trong những người cùng họ tên của đơn vị. Ở cột “${column}” (thêm cột nếu chưa có), ghi một trong: ${choices}`,
+    samePosition:
+      "Một người trùng họ tên đã ghi chức vụ này. Nếu là người khác, hãy ghi rõ hơn chức vụ, ví dụ thêm tổ hoặc năm sinh; nếu là người đó, để trống ô này",
     checked: (count: number) => `Danh sách có ${count} người`,
     checkedLead: "Không có ô nào sai. Chưa có hồ sơ nào được lập.",
     namesakes: "Có người trùng họ tên",
@@ -116,6 +124,10 @@ export const bySheetMessages = defineMessages({
       "Briefly describe what this person achieved. For example: turnover rose 20 %",
     nominated: "Your organisation has already nominated this person this season; remove the row",
     listedAbove: (row) => `This person is already in row ${row}; remove one of the rows`,
+    whichPerson: (column, choices) =>
+      `It is unclear which of the unit’s people of this name is meant. In the column “${column}” (add it if it is missing), write one of these for the first person, an earlier position or another person: ${choices}`,
+    samePosition:
+      "A person of this name already has this position. For another person, add a team or year of birth to it; for the same person, leave this cell empty",
     checked: (count) => `${count} people are on the list`,
     checkedLead: "All cells are valid. No dossier has been created yet.",
     namesakes: "Some people share a name",
@@ -163,5 +175,14 @@ export const formatPersonProblem = (problem: PersonProblem, language: Language):
   if (problem.kind === "achievements-missing") return messages.achievementsMissing;
   if (problem.kind === "nominated-already") return messages.nominated;
   if (problem.kind === "listed-above") return messages.listedAbove(problem.row);
+  if (problem.kind === "same-position") return messages.samePosition;
+  if (problem.kind === "which-person") {
+    const {
+      heads,
+      namesakeChoices: { first, another },
+    } = peopleSheetText;
+    const choices = [first, ...problem.marks, another].map((choice) => `“${choice}”`);
+    return messages.whichPerson(heads.whichPerson, choices.join(", "));
+  }
   return formatObstacle(problem, language);
 };

@@ -12,6 +12,7 @@ export const peopleColumns = [
   "achievements",
   "earlierAwards",
   "merit",
+  "whichPerson",
 ] as const satisfies readonly PeopleColumn[];
 
 const { heads, guide } = peopleSheetText;
@@ -74,6 +75,7 @@ export const peopleTable: TableSpec<PeopleColumn> = {
       separator: ", ",
     },
     merit: { title: heads.merit, aliases: ["Thành tích ghi trên bằng khen"] },
+    whichPerson: { title: heads.whichPerson, aliases: [] },
   },
 };
 
@@ -84,6 +86,11 @@ export const parsePeopleSheet = (rows: readonly SheetDataRow<PeopleColumn>[]): P
     const form = new URLSearchParams();
     for (const column of peopleColumns) form.set(column, text(column));
     const { formInput, errors } = parseDetailsForm(form, emptyDetails);
-    const person: ListedPerson = { ...formInput, row: number };
+    const whichPerson = text("whichPerson").trim();
+    const person: ListedPerson = {
+      ...formInput,
+      row: number,
+      ...(whichPerson !== "" && { whichPerson }),
+    };
     return { person: withMerit(person, normaliseMerit(text("merit"))), errors, at };
   });

@@ -11,11 +11,11 @@ import {
   unitObstacles,
 } from "../eligibility/eligibility.rules.ts";
 import {
-  markNamesakes,
   validatePeopleRows,
   type PeopleListTarget,
   type PeopleSheetRow,
 } from "./check-people.rules.ts";
+import { identifyPeople } from "./identify-people.rules.ts";
 
 type ValidationDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
@@ -57,11 +57,8 @@ export async function validatePeopleList(
   ]);
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
   const rivals = seasonNominations.flatMap((other) => (other.award === award ? other.nominee : []));
-  const known = [
-    ...seasonNominations.map(({ nominee }) => nominee),
-    ...listAwardedNamesakes(awards),
-  ];
-  const rows = markNamesakes(personRows, known, rivals);
+  const awarded = listAwardedNamesakes(awards);
+  const rows = identifyPeople(personRows, { award, seasonNominations, awarded });
   return validatePeopleRows(rows, {
     season,
     award,

@@ -1,5 +1,5 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import { inferNamesake, isSamePosition } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { isSameName } from "../../../schemas/values/normalise-text.ts";
 
@@ -13,9 +13,12 @@ export type NamesakeAnswers = {
   readonly whichPerson: string | undefined;
 };
 
-type UnitPeople = {
+export type UnitPeople = {
   readonly award: AwardCode;
-  readonly seasonNominations: readonly NominationSummary[];
+  readonly seasonNominations: readonly {
+    readonly award: AwardCode;
+    readonly nominee: Omit<Nominee, "organisationId">;
+  }[];
   readonly awarded: readonly { readonly name: string; readonly namesake: string }[];
 };
 

@@ -13,7 +13,9 @@ import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 
 /** A spreadsheet row. Omitted fields become empty cells. */
-export type PersonRow = Partial<Record<keyof NominationDetails | "merit", string | number>>;
+export type PersonRow = Partial<
+  Record<keyof NominationDetails | "merit" | "whichPerson", string | number>
+>;
 
 /** Builds a valid row. Each `number` gives a different person. */
 export const aPerson = (number: number): PersonRow => ({

@@ -89,6 +89,28 @@ describe("people of one name in one unit", () => {
     expect(people.map(({ namesake }) => namesake)).toEqual([undefined, "Thủ kho", "Lái xe"]);
   });
 
+  it("are chosen among in a spreadsheet, which never guesses after a change of position", async () => {
+    await deps.registry.recordAwards([{ ...medal, namesake: "Thủ kho" }]);
+    const lists = peopleListDriver(deps);
+    const upload = (whichPerson = "", position = "Phó giám đốc") =>
+      lists.upload("hoa", [{ ...aPerson(1), nomineeName: name, position, whichPerson }]);
+    const draftedMark = async (whichPerson: string, position: string) => {
+      const { location = "" } = await upload(whichPerson, position);
+      await lists.request("hoa", location, {});
+      const listId = location.split("/").at(-1) ?? "";
+      expect((await deps.peopleLists.find(listId))?.state).not.toBe("checked");
+      return (await deps.peopleLists.listPeople(listId))[0]?.namesake;
+    };
+    for (const unclear of ["", "Lái xe"])
+      expect((await upload(unclear)).text).toMatch(
+        /F2.*“Người đầu tiên”, “Thủ kho”, “Người khác”/u,
+      );
+    expect((await upload("thủ kho")).text).toContain("2020");
+    expect((await upload("Người khác", "Thủ kho")).text).toContain("hãy ghi rõ hơn");
+    expect(await draftedMark("nguoi dau tien", "Giám đốc")).toBeUndefined();
+    expect(await draftedMark("Người khác", "Kế toán")).toBe("Kế toán");
+  });
+
   it("have their positions on the ballot", async () => {
     await submit(1, "Giám đốc");
     await submit(2, "Thủ kho");

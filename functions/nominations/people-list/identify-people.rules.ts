@@ -1,0 +1,57 @@
+import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { normaliseForSearch, normalisePersonName } from "../../../schemas/values/normalise-text.ts";
+import {
+  firstOfName,
+  identifyPerson,
+  type NamesakeAnswers,
+  type UnitPeople,
+} from "../start/identify-nominee.rules.ts";
+import type { PeopleSheetRow } from "./check-people.rules.ts";
+import { peopleSheetText } from "./people-list.messages.ts";
+
+/**
+ * Decides for each row which of the unit's people of that name it means, as the form for one
+ * nominee does. Each row counts as nominated for the rows below it.
+ */
+export function identifyPeople(
+  rows: readonly PeopleSheetRow[],
+  { award, seasonNominations, awarded }: UnitPeople,
+): PeopleSheetRow[] {
+  const nominated = Map.groupBy(seasonNominations, ({ nominee }) =>
+    normalisePersonName(nominee.name),
+  );
+  const winners = Map.groupBy(awarded, ({ name }) => normalisePersonName(name));
+  return rows.map((row) => {
+    const { nomineeName: name, position, whichPerson } = row.person;
+    const key = normalisePersonName(name);
+    const earlier = nominated.get(key) ?? [];
+    const people = { award, seasonNominations: earlier, awarded: winners.get(key) ?? [] };
+    const { marks } = identifyPerson({ name, position }, noAnswer, people);
+    const answers = whichPerson === undefined ? noAnswer : parseAnswer(whichPerson, marks);
+    if (!answers) return { ...row, identityProblem: { kind: "which-person", marks } };
+    const identity = identifyPerson({ name, position }, answers, people);
+    if (identity.outcome !== "identified")
+      return { ...row, identityProblem: { kind: identity.outcome, marks } };
+    const { namesake } = identity;
+    const nominee = { kind: "individual", name, position, namesake } as const;
+    const isChosenTwice =
+      whichPerson !== undefined &&
+      earlier.some((other) => other.award === award && isSameNominee(other.nominee, nominee));
+    if (isChosenTwice) return { ...row, identityProblem: { kind: "nominated-already" } };
+    nominated.set(key, [...earlier, { award, nominee }]);
+    return namesake === undefined ? row : { ...row, person: { ...row.person, namesake } };
+  });
+}
+
+const noAnswer: NamesakeAnswers = { anotherPerson: false, whichPerson: undefined };
+
+/** Returns undefined if the cell names none of the choices. */
+function parseAnswer(cell: string, marks: readonly string[]): NamesakeAnswers | undefined {
+  const isNamed = (choice: string) => normaliseForSearch(choice) === normaliseForSearch(cell);
+  const { first, another } = peopleSheetText.namesakeChoices;
+  if (isNamed(another)) return { ...noAnswer, anotherPerson: true };
+  const whichPerson = isNamed(first)
+    ? firstOfName
+    : (marks.find((mark) => mark === cell) ?? marks.find(isNamed));
+  return whichPerson === undefined ? undefined : { ...noAnswer, whichPerson };
+}
