@@ -71,6 +71,8 @@ export const createCachedReader = <Result>(
     cache.results.set(key, result);
     result.then(
       (value) => {
+        // A row that another function is about to write must not stay missing for a minute.
+        if (value === undefined && scope[kind] === recent) cache.results.delete(key);
         cache.rows += countRows(value);
         if (cache.rows <= maxCachedRows) return;
         cache.results.clear();

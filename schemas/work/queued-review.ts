@@ -1,4 +1,4 @@
-import type * as z from "zod";
+import * as z from "zod";
 import { Nomination } from "../nominations/nomination.ts";
 
 /** The fields that order a seat's reviews and build their paths. */
@@ -12,5 +12,8 @@ export const QueuedReview = Nomination.pick({
   listId: true,
   frozen: true,
   objected: true,
+}).extend({
+  /** Set while the stage is known to be an unanswered review from which nobody is recused. */
+  isOpenToAll: z.literal(true).optional(),
 });
 export type QueuedReview = z.infer<typeof QueuedReview>;

@@ -64,26 +64,45 @@ const shrink = (source: Bitmap): Bitmap => {
   const scale = Math.min(1, maxSidePixels / Math.max(source.width, source.height));
   const width = Math.ceil(source.width * scale - 0.5) || 1;
   const height = Math.ceil(source.height * scale - 0.5) || 1;
-  const sums = new Float64Array(width * height * 4);
-  for (let y = 0, from = 0; y < source.height; y += 1) {
-    const row = Math.floor((y * height) / source.height) * width;
-    for (let x = 0; x < source.width; x += 1, from += 4) {
-      const to = (row + Math.floor((x * width) / source.width)) * 4;
-      const opacity = (source.data[from + 3] ?? 0) / 255;
-      for (let channel = 0; channel < 3; channel += 1) {
-        const value = 255 - (255 - (source.data[from + channel] ?? 0)) * opacity;
-        sums[to + channel] = (sums[to + channel] ?? 0) + value;
-      }
-      // The fourth channel counts the pixels.
-      sums[to + 3] = (sums[to + 3] ?? 0) + 1;
+  const data = new Uint8Array(width * height * 4);
+  const columnStart = (x: number) => Math.ceil((x * source.width) / width);
+  const rowStart = (y: number) => Math.ceil((y * source.height) / height);
+  for (let y = 0; y < height; y += 1) {
+    for (let x = 0; x < width; x += 1) {
+      const [left, right] = [columnStart(x), columnStart(x + 1)];
+      const colour = averageColour(source, {
+        left,
+        right,
+        top: rowStart(y),
+        bottom: rowStart(y + 1),
+      });
+      data.set(colour, (y * width + x) * 4);
     }
   }
-  const data = Uint8Array.from(sums, (sum, index) => sum / (sums[index - (index % 4) + 3] ?? 1));
   return { width, height, data };
 };
 
+/** `right` and `bottom` are exclusive. */
+type Area = Readonly<Record<"bottom" | "left" | "right" | "top", number>>;
+
+function averageColour({ data, width }: Bitmap, { left, right, top, bottom }: Area): number[] {
+  let [red, green, blue] = [0, 0, 0];
+  for (let y = top; y < bottom; y += 1) {
+    for (let at = (y * width + left) * 4; at < (y * width + right) * 4; at += 4) {
+      // Sums the distance from white, so that a transparent pixel adds nothing.
+      const alpha = data[at + 3] ?? 0;
+      red += (255 - (data[at] ?? 0)) * alpha;
+      green += (255 - (data[at + 1] ?? 0)) * alpha;
+      blue += (255 - (data[at + 2] ?? 0)) * alpha;
+    }
+  }
+  const weight = (right - left) * (bottom - top) * 255;
+  return [255 - red / weight, 255 - green / weight, 255 - blue / weight, 255];
+}
+
 /** Applies an Exif orientation: 5 to 8 swap the axes, and each mirrors none, one or both of them. */
 const applyOrientation = (source: Bitmap, orientation: number): Bitmap => {
+  if (orientation === 1) return source;
   const swap = orientation >= 5;
   const mirrorX = [2, 3, 7, 8].includes(orientation);
   const mirrorY = [3, 4, 6, 7].includes(orientation);

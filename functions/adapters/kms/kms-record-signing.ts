@@ -1,5 +1,5 @@
 import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
-import { createHash, createPublicKey, verify } from "node:crypto";
+import { createHash, createPublicKey, type KeyObject, verify } from "node:crypto";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
@@ -39,9 +39,9 @@ export const kmsRecordVerifierLoader = (KeyId: string): (() => Promise<RecordVer
   const loadVerifier = async (): Promise<RecordVerifier> => {
     const { PublicKey } = await callAws(client.send(new GetPublicKeyCommand({ KeyId })));
     if (!PublicKey) throw new Unavailable("KMS returned no public key");
-    const key = createPublicKey({ key: Buffer.from(PublicKey), format: "der", type: "spki" });
-    return (record, signature) =>
-      verify("sha256", hashRecord(record), key, Buffer.from(signature, "base64"));
+    return createVerifier(
+      createPublicKey({ key: Buffer.from(PublicKey), format: "der", type: "spki" }),
+    );
   };
   let cached: Promise<RecordVerifier> | undefined;
   return () =>
@@ -51,5 +51,21 @@ export const kmsRecordVerifierLoader = (KeyId: string): (() => Promise<RecordVer
     }));
 };
 
-const hashRecord = (record: object): Uint8Array =>
+const maxKeptSignatures = 1_000;
+
+/** Every request presents its session or link again, so valid signatures are remembered. */
+function createVerifier(key: KeyObject): RecordVerifier {
+  const valid = new Set<string>();
+  return (record, signature) => {
+    const hash = hashRecord(record);
+    const pair = `${hash.toString("base64")} ${signature}`;
+    if (valid.has(pair)) return true;
+    if (!verify("sha256", hash, key, Buffer.from(signature, "base64"))) return false;
+    if (valid.size === maxKeptSignatures) valid.clear();
+    valid.add(pair);
+    return true;
+  };
+}
+
+const hashRecord = (record: object): Buffer =>
   createHash("sha256").update(canonicalJson(record)).digest();

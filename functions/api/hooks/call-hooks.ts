@@ -35,12 +35,11 @@ type DeliveryDeps = DepsFrom<typeof dependencies>;
  * cursor fails after a delivery, the change is sent again with the same id.
  */
 export async function deliverWebhooks(deps: DeliveryDeps): Promise<CallHooksOutput> {
+  const hooks = await deps.hooks.listActive();
   // A restored copy keeps its cursors, and delivers once it is declared live.
-  if ((await deps.operation.load()).isHeld) return { taken: 0, failing: 0 };
+  if (hooks.length === 0 || (await deps.operation.load()).isHeld) return { taken: 0, failing: 0 };
   const deadline = addSeconds(deps.clock.now(), runBudgetSeconds);
-  const results = await mapInBatches(await deps.hooks.listActive(), (hook) =>
-    deliverPending(deps, hook, deadline),
-  );
+  const results = await mapInBatches(hooks, (hook) => deliverPending(deps, hook, deadline));
   return {
     taken: results.reduce((sum, { taken }) => sum + taken, 0),
     failing: results.filter(({ failed }) => failed).length,

@@ -107,9 +107,9 @@ const findNextReviewUrl = async (
   answered: Nomination,
   seat: ReviewContext["link"],
 ): Promise<string> => {
-  const { queue, more } = await loadReviewQueue(deps, seat);
+  const { queue, more } = await loadReviewQueue(deps, seat, answered.id);
   const next = nextReviewPath(queue, answered);
-  const left = queue.filter((review) => !isFrozen(review) && review.id !== answered.id).length;
+  const left = queue.filter((review) => !isFrozen(review)).length;
   const after = new URLSearchParams({
     after: buildReviewPath(answered),
     ...(next !== undefined && { left: `${left}${more ? "+" : ""}` }),

@@ -7,7 +7,7 @@ import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import { normalisePersonForSearch } from "../../../schemas/values/normalise-text.ts";
 
 /** The data that shows who has a conflict of interest with a nomination. */
-type RecusalInput = {
+export type RecusalInput = {
   readonly nomination: Pick<Nomination, "nominee" | "ownerId">;
   readonly stage: StageName;
   /** Seats currently held at the organisations concerned. */

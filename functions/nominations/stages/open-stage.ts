@@ -70,14 +70,15 @@ async function planStage(
 ) {
   const { kind } = getStageRule(stage);
   const assignment = await determineNextHolder(deps, nomination, stage);
-  const recused =
-    kind === "review" ? await loadRecusedHolders(deps, nomination, stage, assignment.holder) : [];
+  const [recused, publication] = await Promise.all([
+    kind === "review" ? loadRecusedHolders(deps, nomination, stage, assignment.holder) : [],
+    startPublication(deps, nomination, stage),
+  ]);
   // The council cannot vote before the objection period is over.
   const due =
     stage === "council-vote" && nomination.published
       ? extendedDueDate({ stage, due: assignment.due }, nomination.published.until)
       : assignment.due;
-  const publication = await startPublication(deps, nomination, stage);
   return { kind, ...assignment, due, recused, ...publication };
 }
 

@@ -1,4 +1,5 @@
 import type { QueuedReview } from "../../../schemas/work/queued-review.ts";
+import type { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole, RoleName } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -31,14 +32,20 @@ export async function loadPendingWork(
   };
 }
 
-/** Loads one seat's pending reviews with only the fields that lead to them. */
+/** Loads a seat's other pending reviews after an answer, with only the fields that lead to them. */
 export async function loadReviewQueue(
   { nominations }: Pick<Deps, "nominations">,
   seat: Pick<PersonRole, "organisationId" | "personId" | "role">,
+  answeredId: Id,
 ): Promise<{ readonly queue: readonly QueuedReview[]; readonly more: boolean }> {
   const { items, next } = await nominations.listQueuedReviews(seat);
-  const pending = await selectPendingReviews(nominations, items, [seat]);
-  return { queue: pending.map(({ nomination }) => nomination), more: next !== undefined };
+  const { open = [], uncertain = [] } = Object.groupBy(
+    items.filter(({ id }) => id !== answeredId),
+    ({ isOpenToAll }) => (isOpenToAll ? "open" : "uncertain"),
+  );
+  const pending = await selectPendingReviews(nominations, uncertain, [seat]);
+  const queue = [...open, ...pending.map(({ nomination }) => nomination)].toSorted(compareByDue);
+  return { queue, more: next !== undefined };
 }
 
 async function selectPendingReviews<Held extends QueuedReview>(
@@ -55,5 +62,9 @@ async function selectPendingReviews<Held extends QueuedReview>(
       const nomination = byId.get(stage.nominationId);
       return nomination ? [{ nomination, stage }] : [];
     })
-    .toSorted((a, b) => (pendingSortKey(a.nomination) < pendingSortKey(b.nomination) ? -1 : 1));
+    .toSorted((a, b) => compareByDue(a.nomination, b.nomination));
+}
+
+function compareByDue(a: QueuedReview, b: QueuedReview): number {
+  return pendingSortKey(a) < pendingSortKey(b) ? -1 : 1;
 }

@@ -42,6 +42,19 @@ it("reads the registry again only after a registry write", async () => {
   });
 });
 
+it("does not keep for later requests that a row was missing", async () => {
+  const cachedRead = createCachedReader<string | undefined>();
+  const stored = new Map<string, string>();
+  const clock = { now: () => "2022-10-09T03:00:00.000Z" };
+  const readRecent = () =>
+    withRequestCache(() =>
+      withRecentReads(clock, () => cachedRead("key", () => Promise.resolve(stored.get("key")))),
+    );
+  expect(await readRecent()).toBeUndefined();
+  stored.set("key", "new");
+  expect(await readRecent()).toBe("new");
+});
+
 it("shares recent reads between requests for a minute, and never with a plain read", async () => {
   const cachedRead = createCachedReader<string>();
   let [stored, now] = ["first", "2022-10-10T03:00:00.000Z"];

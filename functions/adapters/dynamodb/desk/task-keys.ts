@@ -32,6 +32,16 @@ export const passedOnPrefix = ({ organisationId }: Seat): string => `0#${organis
 export const buildQueueSortKey = ({ id, due = "9999", wait }: Nomination, holder: Seat): string =>
   `${holder.role === "cluster-voter" && wait?.passedOn ? passedOnPrefix(holder) : ""}${due}#${id}`;
 
+/**
+ * Marks a nomination whose stage record need not be read to offer it as the next review. Any later
+ * save drops the mark, unless it also writes the stage.
+ */
+export const buildOpenReviewMark = ({ visit }: Nomination, stage: StageRecord | undefined) =>
+  stage?.visit === visit &&
+  stage.kind === "review" &&
+  !stage.answer &&
+  !stage.recused?.length && { isOpenToAll: true };
+
 /** Indexes a link that stands for a task under its address. */
 export const buildRecipientKeys = ({ purpose, email, expires, hash }: Link) =>
   linkedTaskKinds.some((kind) => kind === purpose) && {

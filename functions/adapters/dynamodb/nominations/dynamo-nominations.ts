@@ -16,6 +16,7 @@ import type { NominationStore } from "../../../ports/nominations.ts";
 import {
   awaitedSeat,
   buildAppraisalKeys,
+  buildOpenReviewMark,
   buildQueueSortKey,
   draftPartition,
 } from "../desk/task-keys.ts";
@@ -143,7 +144,12 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
     };
     await table.write([
       {
-        put: { ...keys.nomination(saved.id), ...buildIndexKeys(saved), ...saved },
+        put: {
+          ...keys.nomination(saved.id),
+          ...buildIndexKeys(saved),
+          ...buildOpenReviewMark(saved, stage),
+          ...saved,
+        },
         when: before ? { version: before.version } : "absent",
       },
       ...buildReportWrites(before, saved),

@@ -39,6 +39,7 @@ beforeAll(async () => {
 afterAll(() => deps.close());
 
 it("a review reads only what it shows and writes its answer in one transaction", async () => {
+  await deps.nominate(2);
   const token = deps.tokens("lan").at(-1)!;
   const measureReview = (fields?: Parameters<typeof aReviewRequest>[1]) =>
     countOperations(() => reviewDossier(deps, aReviewRequest(token, fields)));
@@ -48,8 +49,9 @@ it("a review reads only what it shows and writes its answer in one transaction",
 
   const answered = await measureReview({ answer: "approve" });
   expect(answered.writes).toEqual(["TransactWriteItems"]);
-  // Two of these reads find the next review to open.
-  expect(answered.reads).toBeLessThanOrEqual(6);
+  expect(answered.answer.headers?.["location"]).toMatch(new RegExp(`/${anId("n", 2)}/.*left=1$`));
+  // One of these reads finds the next review to open.
+  expect(answered.reads).toBeLessThanOrEqual(5);
 
   const after = await measureReview();
   expect(after.reads).toBeLessThanOrEqual(5);
