@@ -3,10 +3,10 @@ import { nationalAwardCodes, getAward } from "../../schemas/catalogue/awards.ts"
 import { slotNames, slots } from "../../schemas/catalogue/documents/slots.ts";
 import { getStageRule, nationalStageNames } from "../../schemas/catalogue/stages.ts";
 import {
-  AwardCodeSchema,
+  NationalAwardCodeSchema,
   NomineeKindSchema,
   SlotSchema,
-  StageNameSchema,
+  NationalStageNameSchema,
 } from "../../schemas/catalogue-codes.ts";
 import { Bilingual, LocalDate } from "../../schemas/primitives.ts";
 import { VoteRegulation } from "../../schemas/votes/vote-regulation.ts";
@@ -63,7 +63,7 @@ export const listAwards = ({ clock, registry }: Pick<Deps, "clock" | "registry">
   });
 
 const share = z.object({ parts: z.int().positive(), of: z.int().positive() });
-const route = z.array(StageNameSchema);
+const route = z.array(NationalStageNameSchema);
 
 /** The council's voting rule for an award on the requested day. */
 const VoteRuleResponse = z.object({
@@ -92,7 +92,7 @@ export const AwardsResponse = z.object({
   regulations: z.array(VoteRegulation.omit({ proposal: true, withdrawn: true })),
   awards: z.array(
     z.object({
-      code: AwardCodeSchema,
+      code: NationalAwardCodeSchema,
       name: Bilingual,
       for: z.array(NomineeKindSchema),
       required: z.array(SlotSchema),
@@ -109,7 +109,7 @@ export const AwardsResponse = z.object({
   papers: z.array(z.object({ code: SlotSchema, name: Bilingual })),
   stages: z.array(
     z.object({
-      code: StageNameSchema,
+      code: NationalStageNameSchema,
       name: Bilingual,
       kind: z.enum(["review", "vote", "signature"]),
       workingDays: z.int().positive(),

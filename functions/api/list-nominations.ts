@@ -1,6 +1,7 @@
 import * as z from "zod";
-import { StageNameSchema } from "../../schemas/catalogue-codes.ts";
+import { NationalStageNameSchema } from "../../schemas/catalogue-codes.ts";
 import { Slug } from "../../schemas/primitives.ts";
+import { isNationalAward } from "../../schemas/catalogue/awards.ts";
 import { matchesDeskFilter, type DeskFilter } from "../desk/actions/desk-filter.rules.ts";
 import { listDesk } from "../desk/board/list-desk.ts";
 import type { DeskRow } from "../desk/actions/desk.rules.ts";
@@ -36,7 +37,7 @@ export const listNominations = (deps: WaitDeps) =>
     params: z.strictObject({
       list: NominationsResponse.shape.list.optional(),
       season: Slug.optional(),
-      stage: z.union([z.literal("returned"), StageNameSchema]).optional(),
+      stage: z.union([z.literal("returned"), NationalStageNameSchema]).optional(),
       name: z.string().max(80).optional(),
       province: z.string().max(80).optional(),
       overdue: z.literal("yes").optional(),
@@ -54,10 +55,11 @@ export const listNominations = (deps: WaitDeps) =>
         overdueOnly: params.overdue === "yes",
         frozenOnly: params.frozen === "yes",
       } satisfies DeskFilter;
-      const [{ items, next }, seasons] = await Promise.all([
+      const [{ items: found, next }, seasons] = await Promise.all([
         loadPage(deps, viewer, list, filter, after),
         deps.registry.listSeasons(),
       ]);
+      const items = found.filter(({ nomination }) => isNationalAward(nomination.award));
       const ids = items.flatMap(({ nomination: { ownerId, holder } }) =>
         holder ? [ownerId, holder.organisationId] : [ownerId],
       );

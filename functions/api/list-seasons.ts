@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { isAwardCode, isNationalAward } from "../../schemas/catalogue/awards.ts";
-import { AwardCodeSchema } from "../../schemas/catalogue-codes.ts";
+import { NationalAwardCodeSchema } from "../../schemas/catalogue-codes.ts";
 import { Season } from "../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";
@@ -41,7 +41,7 @@ export const SeasonsResponse = z.object({
       campaignId: true,
       meritsPerCluster: true,
     }).extend({
-      awards: z.array(AwardCodeSchema),
+      awards: z.array(NationalAwardCodeSchema),
       open: z.boolean(),
     }),
   ),

@@ -23,6 +23,7 @@ export const listSessions = (deps: Pick<Deps, "clock" | "registry" | "sessions">
       const { items, next } = await listVisibleSessions(deps, viewer, after);
       return {
         items: items
+          .filter(({ season }) => season.allianceId === undefined)
           .flatMap(({ sessions }) => sessions)
           .map((session) => ({ ...session, state: sessionDisplayState(session, now) })),
         ...(next !== undefined && { next }),

@@ -1,13 +1,17 @@
 import * as z from "zod";
 import { FileType } from "../../schemas/files/dossier.ts";
 import {
-  NominationEnding,
+  NationalEnding,
   type ListedNomination,
   Nomination,
   Nominee,
   ReturnReason,
 } from "../../schemas/nominations/nomination.ts";
-import { SlotSchema, StageNameSchema } from "../../schemas/catalogue-codes.ts";
+import {
+  SlotSchema,
+  NationalStageNameSchema,
+  NationalAwardCodeSchema,
+} from "../../schemas/catalogue-codes.ts";
 import { Id, Instant, Slug } from "../../schemas/primitives.ts";
 import { type Organisation, RoleName, type Season } from "../../schemas/registry/registry.ts";
 import { isOverdue } from "../desk/actions/desk-filter.rules.ts";
@@ -52,7 +56,7 @@ export const toNominationListItem =
       due,
       nominee,
       stage,
-      ending,
+      ending: NationalEnding.optional().parse(ending),
       season: withName(seasons, nomination.seasonId),
       organisation: withName(organisations, nomination.ownerId),
       overdue: state !== "closed" && isOverdue(nomination, now),
@@ -72,11 +76,11 @@ export const toNominationListItem =
   };
 
 const NamedRef = z.object({ id: Slug, name: z.string() });
-const { id, award, province, state, since, due } = Nomination.shape;
+const { id, province, state, since, due } = Nomination.shape;
 
 const commonFields = {
   id,
-  award,
+  award: NationalAwardCodeSchema,
   province,
   state,
   since,
@@ -86,11 +90,11 @@ const commonFields = {
   /** The organisation that owns the nomination. */
   organisation: NamedRef,
   /** The current stage, or the stage that returned the nomination. */
-  stage: StageNameSchema.optional(),
+  stage: NationalStageNameSchema.optional(),
   overdue: z.boolean(),
   /** When the nomination was frozen pending clarification. Absent unless it is frozen. */
   frozenSince: Instant.optional(),
-  ending: NominationEnding.optional(),
+  ending: NationalEnding.optional(),
   decision: z.object({ number: z.string(), path: z.string() }).optional(),
 };
 
@@ -126,10 +130,10 @@ export const NominationResponse = z.object({
   /** Working days until the deadline; negative when overdue. */
   daysLeft: z.int().optional(),
   /** The next stage. Absent at the last stage and after the nomination has closed. */
-  next: StageNameSchema.optional(),
+  next: NationalStageNameSchema.optional(),
   track: z.array(
     z.object({
-      stage: z.union([z.literal("prepare"), StageNameSchema]),
+      stage: z.union([z.literal("prepare"), NationalStageNameSchema]),
       state: z.enum(["done", "current", "todo", "stopped"]),
     }),
   ),

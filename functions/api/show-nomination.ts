@@ -12,10 +12,12 @@ import {
   formatDecisionNumber,
   yearOf,
 } from "../../schemas/rules/decisions/decision-number.rules.ts";
+import { isNationalAward } from "../../schemas/catalogue/awards.ts";
 import type { NominationTimelineEntry } from "../nominations/status/timeline.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import { NominationResponse, toNominationListItem } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";
+import { NotFound } from "../platform/pure/errors.ts";
 
 /** API operation that returns the status of one nomination to a caller who may read it. */
 export const showNomination = (
@@ -36,6 +38,8 @@ export const showNomination = (
       const status = await loadNominationStatus(deps, viewer, id, language);
       const { nomination, season, owner, holder, trackSteps, checklist, timeline, amended } =
         status;
+      if (!isNationalAward(nomination.award))
+        throw new NotFound(`Nomination ${id} is not for an award of the national Alliance`);
       const holderOrganisation = nomination.holder && {
         id: nomination.holder.organisationId,
         name: holder?.organisationName ?? "",

@@ -15,8 +15,11 @@ import {
   roundCandidates,
   sessionDisplayState,
 } from "../../schemas/rules/votes/rounds.rules.ts";
+import { isNationalAward } from "../../schemas/catalogue/awards.ts";
+import { NationalAwardCodeSchema } from "../../schemas/catalogue-codes.ts";
 import type { Deps } from "../ports/deps.ts";
 import { defineOperation } from "./operation.ts";
+import { NotFound } from "../platform/pure/errors.ts";
 
 /** API operation that returns one voting session to a caller who may see it. */
 export const showSession = (deps: Pick<Deps, "ballotBoxes" | "clock" | "registry" | "sessions">) =>
@@ -32,7 +35,8 @@ export const showSession = (deps: Pick<Deps, "ballotBoxes" | "clock" | "registry
     params: z.strictObject({ id: Id, language: Language.default("vi") }),
     answer: SessionResponse,
     act: async ({ id, language }, viewer) => {
-      const { session } = await loadVisibleSession(deps, viewer, id);
+      const { session, season } = await loadVisibleSession(deps, viewer, id);
+      if (season.allianceId !== undefined) throw new NotFound(`Session ${id} is not national`);
       const box = await deps.ballotBoxes.find(session.id, session.round);
       const { electorate, agenda = [], cancelled } = session;
       const withdrawn = withdrawnIds(session);
@@ -43,23 +47,28 @@ export const showSession = (deps: Pick<Deps, "ballotBoxes" | "clock" | "registry
         cancelled,
         members: electorate.length,
         turnout: { cast: box?.cast ?? 0, of: box?.members ?? electorate.length },
-        nominees: roundCandidates(session, session.state === "announced" ? 1 : session.round).map(
-          (nominee) => ({
+        nominees: roundCandidates(session, session.state === "announced" ? 1 : session.round)
+          .filter(isPublished)
+          .map((nominee) => ({
             ...nominee,
             ...(withdrawn.has(nominee.nominationId) && { withdrawn: true as const }),
-          }),
-        ),
+          })),
         result: session.state === "announced" ? buildResult(session, language) : undefined,
       };
     },
   });
 
+/** The council also votes on State awards, which the API does not describe. */
+const isPublished = ({ award }: Pick<Candidate, "award">) => isNationalAward(award);
+
 const buildResult = (session: Session, language: Language) => ({
   rounds: session.results,
-  nominees: finalResults(session).map((result) => ({
-    ...result,
-    sentence: describeResult(result, session.results.length, language),
-  })),
+  nominees: finalResults(session)
+    .filter(isPublished)
+    .map((result) => ({
+      ...result,
+      sentence: describeResult(result, session.results.length, language),
+    })),
 });
 
 /**
@@ -108,6 +117,7 @@ const NomineeResult = z.object({
     outcome: true,
     why: true,
   }).shape,
+  award: NationalAwardCodeSchema,
   /**
    * Set if the round had no quorum or fewer than three ballots voted on the nominee. `agree`,
    * `disagree`, `returned` and `abstain` are then always 0.
@@ -129,6 +139,7 @@ export const SessionResponse = z.object({
   turnout: z.object({ cast: z.int().nonnegative(), of: z.int().nonnegative() }),
   nominees: z.array(
     Candidate.pick({ nominationId: true, name: true, award: true, province: true }).extend({
+      award: NationalAwardCodeSchema,
       withdrawn: z.literal(true).optional(),
     }),
   ),

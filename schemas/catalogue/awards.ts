@@ -116,6 +116,9 @@ export const isNationalAward = (code: AwardCode): boolean =>
 export const isStateAward = (code: AwardCode): boolean =>
   ["prime-minister", "president"].includes(getAward(code).grantor);
 
+/** An award whose whole dossier is one line of merit. */
+export const needsOnlyMerit = (code: AwardCode): boolean => getAward(code).required.length === 0;
+
 /** The codes that national forms, reports and the API list. */
 export const nationalAwardCodes: readonly AwardCode[] = awardCodes.filter(isNationalAward);
 

@@ -14,8 +14,8 @@ type StageRule = {
   readonly workingDays: number;
 };
 
-/** Every stage that a nomination's route may include. */
-export const stages = {
+/** The stages of the national Alliance's own awards, in order. */
+export const nationalStages = {
   "province-review": {
     kind: "review",
     title: { vi: "Liên minh HTX tỉnh thẩm định", en: "Provincial appraisal" },
@@ -46,6 +46,11 @@ export const stages = {
     shortTitle: { vi: "Chủ tịch ký", en: "Chairman" },
     workingDays: 10,
   },
+} as const satisfies Readonly<Record<string, StageRule>>;
+
+/** Every stage that a nomination's route may include. */
+export const stages = {
+  ...nationalStages,
   // Its holder may return or refuse the dossier, but only sending a submission advances it.
   dispatch: {
     kind: "review",
@@ -59,10 +64,7 @@ export type StageName = keyof typeof stages;
 
 export const isStage = (text: string): text is StageName => Object.hasOwn(stages, text);
 
-/** The stages of the national Alliance's own awards, in order. */
-export const nationalStageNames: readonly StageName[] = Object.keys(stages)
-  .filter(isStage)
-  .filter((name) => name !== "dispatch");
+export const nationalStageNames: readonly StageName[] = Object.keys(nationalStages).filter(isStage);
 
 /** Returns a stage's definition, widened from its literal type to `StageRule`. */
 export const getStageRule = (name: StageName): StageRule => stages[name];

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { EventKind, NominationEvent } from "../nominations/event.ts";
-import { NominationEnding } from "../nominations/nomination.ts";
-import { StageNameSchema } from "../catalogue-codes.ts";
+import { NationalEnding } from "../nominations/nomination.ts";
+import { NationalStageNameSchema } from "../catalogue-codes.ts";
 import { Id, Instant, Slug, NonNegativeInt } from "../primitives.ts";
 
 /** A webhook subscription that notifies an external system when a nomination progresses. */
@@ -56,8 +56,8 @@ export const WebhookPayload = z.object({
     season: Slug.optional(),
     organisation: Slug.optional(),
     /** The stage that opened, or that returned the dossier. */
-    stage: StageNameSchema.optional(),
-    ending: NominationEnding.optional(),
+    stage: NationalStageNameSchema.optional(),
+    ending: NationalEnding.optional(),
     /** The decision number, in the format that `/verify` accepts. */
     decision: z.string().optional(),
   }),

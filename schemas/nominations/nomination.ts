@@ -112,6 +112,8 @@ export const NominationEnding = z.enum([
   "proposed",
 ]);
 export type NominationEnding = z.infer<typeof NominationEnding>;
+/** The endings of the national Alliance's own awards. */
+export const NationalEnding = NominationEnding.exclude(["proposed"]);
 
 /**
  * One nominee proposed for one award in one season. `version` is the optimistic lock; `eventCount`

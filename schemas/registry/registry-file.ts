@@ -9,6 +9,7 @@ import {
   PersonRole,
   Season,
 } from "./registry.ts";
+import { listSeasonAwards } from "../rules/provincial.rules.ts";
 
 const KnownAward = z.string().refine((code): boolean => isAwardCode(code), {
   error: ({ input }) => `there is no award "${String(input)}"`,
@@ -21,10 +22,20 @@ const KnownAward = z.string().refine((code): boolean => isAwardCode(code), {
 const NewSeason = Season.extend({
   awards: z.array(KnownAward).min(1),
   openToCooperatives: z.array(KnownAward).optional(),
-}).refine(({ allianceId, campaignId }) => allianceId !== undefined || campaignId !== undefined, {
-  path: ["campaignId"],
-  error: "a national season needs a campaign",
-});
+})
+  .refine(({ allianceId, campaignId }) => allianceId !== undefined || campaignId !== undefined, {
+    path: ["campaignId"],
+    error: "a national season needs a campaign",
+  })
+  .refine(
+    ({ allianceId, awards }) =>
+      awards.filter(isAwardCode).every((code) => listSeasonAwards(allianceId).includes(code)),
+    {
+      path: ["awards"],
+      error:
+        "a province's season cannot offer the national Alliance's awards, nor a national season a province's",
+    },
+  );
 
 /** The version of the registry's storage layout. Raising it makes a data file load again. */
 export const registryLayoutVersion = 13;

@@ -96,6 +96,8 @@ export const routes = {
   registryRequest: defineRoute("/registry/requests/{organisation}"),
   registryRole: defineRoute("/registry/roles/{organisation}/{role}"),
   registryRoleEnd: defineRoute("/registry/roles/{organisation}/{role}/end"),
+  provinceSeasons: defineRoute("/province/seasons"),
+  provinceSeason: defineRoute("/province/seasons/{season}"),
   newSeason: defineRoute("/registry/seasons/new"),
   registrySeason: defineRoute("/registry/seasons/{season}"),
   registrySeasonCompetence: defineRoute("/registry/seasons/{season}/competence"),

@@ -1,7 +1,13 @@
-import { type AwardCode, isNationalAward } from "../catalogue/awards.ts";
+import {
+  type AwardCode,
+  isNationalAward,
+  awardCodes,
+  getAward,
+  isStateAward,
+} from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
 import type { Nomination } from "../nominations/nomination.ts";
-import type { Seat } from "../registry/registry.ts";
+import { type Seat, type Season } from "../registry/registry.ts";
 
 type Placed = { readonly award: AwardCode; readonly allianceId: string };
 
@@ -22,3 +28,23 @@ export const awaitsDispatch = ({
   current,
 }: Pick<Nomination, "current" | "route" | "state">): boolean =>
   state === "in-stage" && route[current]?.name === "dispatch";
+
+/** Lists the awards that a season may offer: a province's own season, or else a national one. */
+export const listSeasonAwards = (allianceId: string | undefined): readonly AwardCode[] =>
+  awardCodes.filter((code) =>
+    allianceId === undefined ? isNationalAward(code) || isStateAward(code) : !isNationalAward(code),
+  );
+
+/**
+ * Whether an organisation, for which `allianceId` is responsible, may ask for an award in a season.
+ * A province's units reach the State only through their province, and an alliance is in no bloc.
+ */
+export const isOfferedTo = (
+  season: Pick<Season, "allianceId">,
+  award: AwardCode,
+  { id, allianceId }: { readonly id: string; readonly allianceId: string | undefined },
+): boolean => {
+  if (isNationalAward(award)) return season.allianceId === undefined;
+  const isOwnSeason = (season.allianceId ?? nationalAllianceId) === allianceId;
+  return isOwnSeason && !(id === allianceId && getAward(award).perCluster);
+};

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { AwardCodeSchema } from "../catalogue-codes.ts";
+import { NationalAwardCodeSchema } from "../catalogue-codes.ts";
 import { Id, LocalDate, Slug, NonEmptyString } from "../primitives.ts";
 import { PlacesByKind, Share, VoteRule } from "./vote-rule.ts";
 
@@ -39,7 +39,7 @@ export const VoteRegulation = z.object({
     .array(z.object({ id: Slug, name: NonEmptyString }))
     .min(1)
     .optional(),
-  awards: z.array(AwardCodeSchema).min(1),
+  awards: z.array(NationalAwardCodeSchema).min(1),
   changes: RuleChange,
   /** The proposal through which two people approved it. */
   proposal: Id.optional(),

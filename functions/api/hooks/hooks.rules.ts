@@ -1,6 +1,6 @@
 import type { WebhookPayload, ChangeFeedEntry } from "../../../schemas/messaging/webhook.ts";
-import { NominationEnding, type Nomination } from "../../../schemas/nominations/nomination.ts";
-import { StageNameSchema } from "../../../schemas/catalogue-codes.ts";
+import { NationalEnding, type Nomination } from "../../../schemas/nominations/nomination.ts";
+import { NationalStageNameSchema } from "../../../schemas/catalogue-codes.ts";
 
 /** Maximum number of registered webhooks. */
 export const maxHooks = 20;
@@ -28,8 +28,8 @@ export const buildHookPayload = (
   { kind, at, facts }: ChangeFeedEntry,
   { id, award, seasonId, ownerId }: Nomination,
 ): WebhookPayload => {
-  const stage = StageNameSchema.safeParse(facts["stage"]);
-  const ending = NominationEnding.safeParse(facts["ending"]);
+  const stage = NationalStageNameSchema.safeParse(facts["stage"]);
+  const ending = NationalEnding.safeParse(facts["ending"]);
   const decision = facts["number"];
   return {
     type: `nomination.${kind}`,

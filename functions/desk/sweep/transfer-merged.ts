@@ -22,7 +22,7 @@ export type MergerDeps = Pick<
 >;
 
 /**
- * Transfers seats, units, drafts and closed nominations from merged alliances, given in merger
+ * Transfers seats, units, seasons, drafts and closed nominations from merged alliances, given in merger
  * order, to their successor. Returns whether nothing is left to transfer.
  */
 export const transferAlliances = async (
@@ -60,6 +60,8 @@ export const transferAlliances = async (
     );
   }
 
+  for (const predecessor of predecessors) await moveSeasons(deps, predecessor, successor);
+
   const successors = new Map(predecessors.map(({ id }) => [id, successor]));
   for (const { id } of predecessors) {
     let cursor: string | undefined;
@@ -80,6 +82,27 @@ export const transferAlliances = async (
     } while (cursor !== undefined);
   }
   return !hasOpenVote;
+};
+
+/** Dossiers of a season may still be in progress two years later. Older seasons stay as history. */
+const moveSeasons = async (
+  { registry, clock }: MergerDeps,
+  predecessor: Organisation,
+  successor: Organisation,
+): Promise<void> => {
+  const firstYear = Number(toLocalDate(clock.now()).slice(0, 4)) - 2;
+  const seasons = await registry.listSeasons(predecessor.id);
+  for (const season of seasons.filter(({ year }) => year >= firstYear)) {
+    const facts = {
+      name: season.name,
+      season: season.id,
+      reason: mergerReason(predecessor, successor),
+    };
+    await registry.saveEdit(
+      { seasons: [{ ...season, allianceId: successor.id }] },
+      { kind: "corrected", actor: { kind: "system" }, facts },
+    );
+  }
 };
 
 const isVotingSeat = (

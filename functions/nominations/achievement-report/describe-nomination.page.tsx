@@ -1,4 +1,4 @@
-import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
+import { shortAwardName, needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
 import { isGeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -20,6 +20,7 @@ import type { ReportPart } from "../report-content/parts.rules.ts";
 import { type ReportFieldsProps, ReportFigures } from "./report-fields.page.tsx";
 import type { RegistryAwardLines } from "../report-content/report.rules.ts";
 import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import { meritMessages } from "../report-content/merit.messages.ts";
 
 type Props = ReportFieldsProps & {
   readonly pageContext: PageContext;
@@ -45,14 +46,18 @@ export const DescribeNominationPage = (props: Props) => {
   const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
     slot === undefined || isGeneratedSlot(slot) ? [reason] : [],
   );
+  const isMeritOnly = needsOnlyMerit(nomination.award);
+  const step = isMeritOnly ? "" : `${messages.step(parts.indexOf(part) + 1, parts.length)} · `;
   const action = routes.nominationDetails(nomination.id);
   return (
     <Layout pageContext={pageContext} title={title}>
       <FormProblems form={form} />
       <PageHead
         title={title}
-        caption={`${messages.step(parts.indexOf(part) + 1, parts.length)} · ${nomination.nominee.name}, ${shortAwardName(nomination.award)[language]}`}
-        lead={messages.leads[part]}
+        caption={`${step}${nomination.nominee.name}, ${shortAwardName(nomination.award)[language]}`}
+        lead={
+          isMeritOnly && part === "text" ? meritMessages[language].onlyLead : messages.leads[part]
+        }
       />
       <ReturnReasonsNotice reasons={reasons} />
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />

@@ -7,6 +7,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
@@ -160,6 +161,7 @@ const savePart = async (
   }
   if (form.has("prove")) return seeOther(declaredAwardsPath(nomination));
   if (form.has("later")) return seeOther(`${routes.nomination(nomination.id)}?said=saved`);
+  if (needsOnlyMerit(nomination.award)) return seeOther(routes.nominationSubmit(nomination.id));
   const parts = listReportParts(outline);
   const next = (await hasNewDoubt(deps, nomination, changed.nomination, outline))
     ? part

@@ -3,6 +3,7 @@ import type { ReportOutline } from "../../../schemas/catalogue/documents/outline
 import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import type { Nomination, NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
+import { needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
 import {
   type FieldChange,
   mergeEdits,
@@ -56,11 +57,19 @@ export const getStoredInput = (nomination: Nomination, year: number): ReportInpu
   merit: nomination.merit ?? "",
 });
 
-const fieldsOf = ({ outline, year, part, language }: PartSpec, { nominee }: Nomination): Fields => {
+const fieldsOf = (
+  { outline, year, part, language }: PartSpec,
+  { nominee, award }: Nomination,
+): Fields => {
   const messages = describeMessages[language];
   const labels = dossierMessages[language].fields;
   switch (part) {
     case "text":
+      if (needsOnlyMerit(award)) {
+        const { label, requiredHint } = meritMessages[language];
+        const hint = requiredHint(nominee.kind, maxMeritChars);
+        return { merit: field.prose({ label, hint, maxChars: maxMeritChars, rows: 3 }) };
+      }
       return {
         ...Object.fromEntries(
           outline.questions.map(({ key, ask, help, required }) => {
@@ -154,6 +163,8 @@ export const parsePart = (
   const earlier = parseEarlierAwards(form);
   if (earlier !== undefined) composed.set("earlierAwards", earlier);
   const merit = normaliseMerit(form.get("merit") ?? stored.merit);
+  if (needsOnlyMerit(nomination.award))
+    composed.set("achievements", isValidMerit(merit) ? merit : stored.merit);
   const { formInput, errors } = parseDetailsForm(composed, stored.formInput);
   // `achievements` is composed of all answers, so its characters are reported at each question.
   const ownErrors = errors.filter(

@@ -12,6 +12,7 @@ export const startMessages = defineMessages({
     title: "Đề nghị khen thưởng mới",
     lead: "Chọn hình thức khen thưởng. Sau đó chỉ cần điền tên; mọi thứ được lưu lại, làm tiếp lúc nào cũng được.",
     openUntil: (day: string) => `Nhận hồ sơ đến hết ${day}`,
+    grantedBy: (grantor: string) => `${grantor} xét tặng`,
     grantedByOthers: "Danh hiệu do hợp tác xã tự xét tặng",
     notNow: "Các đợt chưa nhận hoặc không còn nhận hồ sơ",
     hindered: "Đơn vị của ông/bà không đề nghị khen thưởng được nữa",
@@ -56,6 +57,9 @@ export const startMessages = defineMessages({
     papers: "Giấy tờ cần có",
     drawn:
       "Báo cáo thành tích và tờ trình do hệ thống soạn từ vài câu trả lời của ông/bà; người đứng đầu đơn vị chỉ cần xác nhận.",
+    stateForm:
+      "Nếu đã có báo cáo thành tích theo mẫu của Nhà nước, ông/bà tải tệp ấy lên thay cho bản hệ thống soạn.",
+    meritOnly: "Không cần giấy tờ. Ở bước sau, ông/bà chỉ ghi một câu thành tích.",
     scored: "Điểm thì ông/bà ghi ngay trên trang, theo thang của cụm.",
     papersHint:
       "Ông/bà chuẩn bị những giấy tờ sau. Chụp ảnh rõ bằng điện thoại cũng được, nộp dần từng tờ cũng được.",
@@ -73,6 +77,7 @@ export const startMessages = defineMessages({
     title: "New nomination",
     lead: "Choose an award. After that only a name is needed; everything is saved, and you can continue at any time.",
     openUntil: (day: string) => `Accepts nominations until the end of ${day}`,
+    grantedBy: (grantor: string) => `Granted by the ${grantor}`,
     grantedByOthers: "Titles that the cooperative grants itself",
     notNow: "Seasons not accepting nominations now",
     hindered: "Your organisation can no longer nominate",
@@ -118,6 +123,9 @@ export const startMessages = defineMessages({
     papers: "Documents needed",
     drawn:
       "The achievement report and submission letter are generated from your answers to a few questions; the head of the unit only confirms them.",
+    stateForm:
+      "If you have the achievement report on the State’s own form, upload that file instead of the generated one.",
+    meritOnly: "No documents are needed. The next step asks only for one line of merit.",
     scored: "Points are entered online, using the cluster’s criteria.",
     papersHint:
       "You need to provide these. A clear phone photograph will do, and they can be sent one at a time.",

@@ -24,26 +24,30 @@ export async function listNominations(
   const ownIds = viewer.seats
     .filter(({ role }) => role === "officer")
     .map(({ organisationId }) => organisationId);
-  const [{ items: written, next: nextWritten }, mine, waiting, seasons, registrations] =
-    await Promise.all([
-      deps.nominations.listDraftsByWriter(viewer.person.id, query.get("written") ?? undefined),
-      isOfficer ? loadOwnNominations(deps, viewer, cursor) : undefined,
-      isReviewer && cursor === undefined
-        ? loadNominationsToReview(deps, viewer, query.get("waiting") ?? undefined)
-        : undefined,
-      deps.registry.listSeasons(),
-      loadUnitRegistrations(deps, ownIds),
-    ]);
+  const [{ items: written, next: nextWritten }, mine, waiting, registrations] = await Promise.all([
+    deps.nominations.listDraftsByWriter(viewer.person.id, query.get("written") ?? undefined),
+    isOfficer ? loadOwnNominations(deps, viewer, cursor) : undefined,
+    isReviewer && cursor === undefined
+      ? loadNominationsToReview(deps, viewer, query.get("waiting") ?? undefined)
+      : undefined,
+    loadUnitRegistrations(deps, ownIds),
+  ]);
   if (!isOfficer && !isReviewer && written.length === 0 && !query.has("written")) {
     if (findDeskSeat(viewer)) return seeOther(routes.desk());
     throw new Forbidden(
       "Listing nominations requires an officer or reviewer seat, or a draft written for a cooperative",
     );
   }
-  const relatedIds = [...written, ...(mine?.items ?? []), ...(waiting?.items ?? [])].flatMap(
-    ({ ownerId, holder }) => (holder ? [ownerId, holder.organisationId] : [ownerId]),
+  const listed = [...written, ...(mine?.items ?? []), ...(waiting?.items ?? [])];
+  const relatedIds = listed.flatMap(({ ownerId, holder }) =>
+    holder ? [ownerId, holder.organisationId] : [ownerId],
   );
-  const organisations = await deps.registry.findOrganisations([...ownIds, ...relatedIds]);
+  const [organisations, ...seasons] = await Promise.all([
+    deps.registry.findOrganisations([...ownIds, ...relatedIds]),
+    ...[...new Set(listed.map(({ seasonId }) => seasonId))].map((id) =>
+      deps.registry.findSeason(id),
+    ),
+  ]);
   return htmlReply(
     ListNominationsPage({
       pageContext,
@@ -52,7 +56,7 @@ export async function listNominations(
       nextWaiting: waiting?.next,
       written,
       nextWritten,
-      seasons,
+      seasons: seasons.filter((season) => season !== undefined),
       registrations,
       organisations,
       ownOrganisations: organisations.filter(({ id }) => ownIds.includes(id)),

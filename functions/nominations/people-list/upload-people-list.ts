@@ -17,6 +17,7 @@ import { parsePeopleSheet, peopleTable } from "./people-sheet.rules.ts";
 import { buildPeopleTemplate } from "./people-workbook.rules.ts";
 import { UploadPeopleListPage } from "./upload-people-list.page.tsx";
 import { competenceObstacles } from "../eligibility/competence.rules.ts";
+import { requireOfferedOwners } from "../eligibility/offered-awards.ts";
 
 const dependencies = [
   providers.clock,
@@ -77,16 +78,16 @@ export async function uploadPeopleList(
   return seeOther(routes.peopleList(id));
 }
 
-/** Loads the season and award named in the request. The award must be open to individuals. */
 /** Unless the form names an organisation, one that may nominate for the award is preferred. */
 const loadTarget = async (
   deps: UploadDeps,
   fields: URLSearchParams,
-  owners: readonly Organisation[],
+  organisations: readonly Organisation[],
 ): Promise<PeopleListTarget> => {
+  const selection = await loadSeasonAndAward(deps, fields);
+  const owners = await requireOfferedOwners(deps, selection, organisations);
   const [first] = owners;
   if (!first) throw new Forbidden("Uploading a people list requires an officer seat");
-  const selection = await loadSeasonAndAward(deps, fields);
   const day = toLocalDate(deps.clock.now());
   const legalChanges = await deps.registry.listLegalChanges();
   const chosen =

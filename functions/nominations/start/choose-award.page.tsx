@@ -5,6 +5,12 @@ import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import {
+  type AwardGrantor,
+  awardGrantorCodes,
+  awardGrantors,
+} from "../../../schemas/catalogue/grantors.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
@@ -28,7 +34,7 @@ type Props = {
   readonly unit: string | undefined;
 };
 
-/** Renders the seasons that accept nominations today, each with its awards. */
+/** Renders the awards that can be asked for today, grouped by who grants them. */
 export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props) => {
   const { language } = pageContext;
   const messages = startMessages[language];
@@ -52,23 +58,8 @@ export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props
           <p>{messages.noneNext}</p>
         </Notice>
       )}
-      {open.map(({ season, unpledged, grantedByOthers }) => (
-        <section aria-labelledby={`season-${season.id}`}>
-          <h2 id={`season-${season.id}`}>{season.name}</h2>
-          <p class="hint">{messages.openUntil(formatLongDate(season.closes, language))}</p>
-          <UnpledgedNotice obstacles={unpledged} canRegister={unit === undefined} />
-          <LinkList
-            items={availableAwards({ season, unpledged, grantedByOthers }).map((code) => ({
-              href: `${routes.newNomination()}?season=${season.id}&award=${code}${unit === undefined ? "" : `&unit=${unit}`}`,
-              title: getAward(code).name[language],
-              hint: messages.forKinds[nomineeKindKey(getAward(code))],
-            }))}
-          />
-          {grantedByOthers.length > 0 && <h3>{messages.grantedByOthers}</h3>}
-          {grantedByOthers.map((obstacle) => (
-            <p>{formatObstacle(obstacle, language)}</p>
-          ))}
-        </section>
+      {awardGrantorCodes.map((grantor) => (
+        <GrantorSection language={language} grantor={grantor} seasons={open} unit={unit} />
       ))}
       {unavailable.length > 0 && (
         <section aria-labelledby="shut">
@@ -82,6 +73,54 @@ export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props
         </section>
       )}
     </Layout>
+  );
+};
+
+type SectionProps = Pick<Props, "seasons" | "unit"> & {
+  readonly language: Language;
+  readonly grantor: AwardGrantor;
+};
+
+const GrantorSection = ({ language, grantor, seasons, unit }: SectionProps) => {
+  const messages = startMessages[language];
+  const isTheirs = (code: string) => isAwardCode(code) && getAward(code).grantor === grantor;
+  const offers = seasons.filter(({ season }) => season.awards.some(isTheirs));
+  if (offers.length === 0) return null;
+  return (
+    <section aria-labelledby={grantor}>
+      <h2 id={grantor}>{messages.grantedBy(awardGrantors[grantor][language])}</h2>
+      {offers.map((offer) => (
+        <>
+          <p>
+            <strong>{offer.season.name}</strong>
+            <br />
+            <span class="hint">
+              {messages.openUntil(formatLongDate(offer.season.closes, language))}
+            </span>
+          </p>
+          {grantor === "national-alliance" && (
+            <UnpledgedNotice obstacles={offer.unpledged} canRegister={unit === undefined} />
+          )}
+          <LinkList
+            items={availableAwards(offer)
+              .filter(isTheirs)
+              .map((code) => ({
+                href: `${routes.newNomination()}?season=${offer.season.id}&award=${code}${unit === undefined ? "" : `&unit=${unit}`}`,
+                title: getAward(code).name[language],
+                hint: messages.forKinds[nomineeKindKey(getAward(code))],
+              }))}
+          />
+          {grantor === "national-alliance" && offer.grantedByOthers.length > 0 && (
+            <>
+              <h3>{messages.grantedByOthers}</h3>
+              {offer.grantedByOthers.map((obstacle) => (
+                <p>{formatObstacle(obstacle, language)}</p>
+              ))}
+            </>
+          )}
+        </>
+      ))}
+    </section>
   );
 };
 

@@ -6,6 +6,8 @@ import type {
   Season,
 } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { isOfferedTo } from "../../../schemas/rules/provincial.rules.ts";
 import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -19,6 +21,7 @@ import {
   seasonObstacles,
   unitObstacles,
 } from "../eligibility/eligibility.rules.ts";
+import { placeOwners } from "../eligibility/offered-awards.ts";
 
 /** Shows the open seasons with the awards that the user's organisations may nominate for. */
 export const chooseAward = async (
@@ -29,17 +32,31 @@ export const chooseAward = async (
 ): Promise<Reply> => {
   const { registry, clock } = deps;
   const day = toLocalDate(clock.now());
-  const [owners, seasons, legalChanges] = await Promise.all([
+  const [organisations, national, legalChanges] = await Promise.all([
     loadOwners(registry, seats, unit),
     registry.listSeasons(),
     registry.listLegalChanges(),
     // Prefetched for the pledge lookup.
     registry.listCampaignYears(),
   ]);
+  const [owners, campaigns] = await Promise.all([
+    placeOwners(deps, organisations),
+    registry.findCampaignsForSeasons(national),
+  ]);
+  const allianceIds = new Set(owners.flatMap(({ allianceId }) => allianceId ?? []));
+  allianceIds.delete(nationalAllianceId);
+  const provincial = await mapInBatches([...allianceIds], (id) => registry.listSeasons(id));
+  const seasons = [...provincial.flat(), ...national]
+    .map((season) => ({
+      ...season,
+      awards: season.awards
+        .filter(isAwardCode)
+        .filter((award) => owners.some((owner) => isOfferedTo(season, award, owner))),
+    }))
+    .filter(({ awards }) => awards.length > 0);
   const ended = owners.map((owner) => unitObstacles(owner, day));
   // Block the user only if all their organisations have ended.
   const [blockedBy] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
-  const campaigns = await registry.findCampaignsForSeasons(seasons);
   const campaignOf = ({ campaignId }: Season): Campaign | undefined =>
     campaigns.find(({ id }) => id === campaignId);
   return htmlReply(
@@ -53,12 +70,10 @@ export const chooseAward = async (
         return {
           season,
           obstacles,
-          grantedByOthers: season.awards
-            .filter(isAwardCode)
-            .flatMap(
-              (award) =>
-                findSharedCompetenceObstacle({ season, award, legalChanges }, owners, day) ?? [],
-            ),
+          grantedByOthers: season.awards.flatMap(
+            (award) =>
+              findSharedCompetenceObstacle({ season, award, legalChanges }, owners, day) ?? [],
+          ),
           unpledged: isOpen ? await unpledged(deps, season, owners) : [],
         };
       }),

@@ -1,4 +1,9 @@
-import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import {
+  getAward,
+  type AwardCode,
+  isNationalAward,
+  needsOnlyMerit,
+} from "../../../schemas/catalogue/awards.ts";
 import { isGeneratedSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -114,8 +119,10 @@ export const StartNominationPage = (props: Props) => {
       <section aria-labelledby="papers">
         <h2 id="papers">{messages.papers}</h2>
         <p>
-          {messages.drawn} {isScored && messages.scored}
+          {needsOnlyMerit(award) ? messages.meritOnly : messages.drawn}{" "}
+          {isScored && messages.scored}
         </p>
+        {!isNationalAward(award) && !needsOnlyMerit(award) && <p>{messages.stateForm}</p>}
         {slotsToUpload.length > 0 && (
           <>
             <p>{messages.papersHint}</p>

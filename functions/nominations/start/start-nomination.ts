@@ -24,6 +24,7 @@ import { startForm, toNominee } from "./start-form.rules.ts";
 import { StartNominationPage } from "./start-nomination.page.tsx";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
+import { requireOfferedOwners } from "../eligibility/offered-awards.ts";
 
 const dependencies = [providers.clock, providers.nominations, providers.random, providers.registry];
 
@@ -72,7 +73,9 @@ const showForm = async (
   { season, award, seats, unit, form, id = deps.random.id("n") }: FormState,
 ) => {
   const [organisations, legalChanges] = await Promise.all([
-    loadOwners(deps.registry, seats, unit),
+    loadOwners(deps.registry, seats, unit).then((owners) =>
+      requireOfferedOwners(deps, { season, award }, owners),
+    ),
     withRecentReads(deps.clock, deps.registry.listLegalChanges),
   ]);
   return htmlReply(
@@ -123,6 +126,7 @@ const submitStartForm = async (
   const seat = seats.find(({ organisationId }) => organisationId === chosenId) ?? seats.at(0);
   const [owner] = seat ? await loadOwners(deps.registry, [seat], unit) : [];
   if (!seat || !owner) throw new NotFound("The nominating organisation was not found");
+  await requireOfferedOwners(deps, { season, award }, [owner]);
   const parseForm = (namesakes?: readonly string[]) =>
     startForm(language, seats.length === 1 ? [owner] : [], namesakes).parse(request.form);
   const posted = parseForm();

@@ -1,4 +1,4 @@
-import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { getAward, needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
@@ -45,7 +45,10 @@ export const DossierSummary = (props: Props) => {
           { label: messages.season, value: season.name },
           { label: messages.organisation, value: owner.name },
           ...list.texts.map(({ field, required }) => textRow(props, field, required)),
-          ...meritRows(nomination.merit, language).map((row) => ({
+          ...meritRows(
+            needsOnlyMerit(nomination.award) ? undefined : nomination.merit,
+            language,
+          ).map((row) => ({
             ...row,
             change: {
               href: `${routes.nominationDetails(nomination.id)}#merit`,

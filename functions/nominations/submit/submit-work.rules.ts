@@ -4,6 +4,7 @@ import { draftDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import {
   aboutNomination,
   aboutStage,
@@ -30,7 +31,7 @@ export function revisionWork(
   ];
 }
 
-/** A draft is due when its season closes. If a finished one misses that, the desk may extend it. */
+/** A draft is due when its season closes. If a finished one misses that, its organiser may extend it. */
 export function draftWork(
   dossier: DossierRecord,
   now: Instant,
@@ -42,11 +43,14 @@ export function draftWork(
   const draft = { ...aboutNomination(nomination), deadline, digest: "never" } as const;
   if (!deadline.isOverdue) return [{ ...draft, ...askAuthors(nomination), kind: "draft" }];
   const missed = { ...draft, isOptional: true };
+  const { allianceId } = season;
+  const organiser: Seat =
+    allianceId === undefined ? deskSeat : { role: "reviewer", organisationId: allianceId };
   const extension = {
     kind: "missedSeason",
-    responsible: [deskSeat],
+    responsible: [organiser],
     deadline: { due: deadline.due, reminders: deadline.passesOn ? [deadline.passesOn.at] : [] },
-    href: routes.registrySeason(season.id),
+    href: (allianceId === undefined ? routes.registrySeason : routes.provinceSeason)(season.id),
     group: { key: season.id, name: season.name },
   } as const;
   return [

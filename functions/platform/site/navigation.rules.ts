@@ -7,6 +7,7 @@ type NavigationItem = {
     | "home"
     | "mine"
     | "alliance"
+    | "province"
     | "campaigns"
     | "desk"
     | "sessions"
@@ -57,7 +58,11 @@ const sectionsFor = (viewer: Viewer): readonly NavigationItem[] => {
     ...toSign,
     ...mine,
     ...(isReviewer
-      ? [campaigns, { labelKey: "units", href: routes.registryOrganisations() } as const]
+      ? [
+          { labelKey: "province", href: routes.provinceSeasons() } as const,
+          campaigns,
+          { labelKey: "units", href: routes.registryOrganisations() } as const,
+        ]
       : []),
     ...(isVoter ? [{ labelKey: "sessions", href: routes.sessions() } as const] : []),
     ...(findReportSeat(viewer)

@@ -19,6 +19,8 @@ export const seasonMessages = defineMessages({
     opens: "Nhận hồ sơ từ ngày",
     closes: "Đến hết ngày",
     awards: "Hình thức khen thưởng của đợt",
+    stateAwardsHint:
+      "Khen thưởng của Chính phủ, Thủ tướng và Chủ tịch nước trong đợt này chỉ dành cho các đơn vị trung ương. Đơn vị ở tỉnh đề nghị qua đợt xét của tỉnh.",
     flags: "Số cờ thi đua mỗi cụm được đề nghị",
     published: "Số ngày làm việc công khai danh sách trước khi Hội đồng bỏ phiếu",
     publishedHint:
@@ -75,6 +77,8 @@ export const seasonMessages = defineMessages({
     opens: "Accepts nominations from",
     closes: "Until the end of",
     awards: "Awards in this season",
+    stateAwardsHint:
+      "In this season only national units can ask for State awards. A province’s units ask in the province’s own season.",
     flags: "Flags that each cluster may put forward",
     published: "Working days for which nominees are published before the council votes",
     publishedHint:

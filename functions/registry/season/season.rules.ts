@@ -3,6 +3,7 @@ import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import { type Campaign, type Season, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { idForName, slugify } from "../../../schemas/values/normalise-text.ts";
+import { listSeasonAwards } from "../../../schemas/rules/provincial.rules.ts";
 import { type FieldInput, defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import {
@@ -87,6 +88,61 @@ export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[])
 const yearLater = (day: LocalDate): LocalDate =>
   `${Number(day.slice(0, 4)) + 1}${day.slice(4).replace("-02-29", "-02-28")}`;
 
+/** The fields that national and provincial seasons share. */
+export const seasonFields = (language: Language) => {
+  const messages = seasonMessages[language];
+  const { errors } = messages;
+  return {
+    kind: field.choice({
+      label: messages.kind,
+      error: errors.kind,
+      options: SeasonKind.options.map((value) => ({
+        value,
+        label: registryMessages[language].seasonKinds[value],
+      })),
+    }),
+    name: field.line({
+      label: messages.name,
+      hint: messages.nameHint,
+      error: errors.name,
+      maxChars: 200,
+    }),
+    year: field.year({ label: messages.year }),
+    opens: field.date({ label: messages.opens, error: errors.opens }),
+    closes: field.date({ label: messages.closes, error: errors.closes }),
+  };
+};
+
+export const awardsField = (language: Language, allianceId: string | undefined) => {
+  const messages = seasonMessages[language];
+  return field.checkboxes({
+    label: messages.awards,
+    hint: allianceId === undefined ? messages.stateAwardsHint : undefined,
+    error: messages.errors.awards,
+    options: listSeasonAwards(allianceId).map((value) => ({
+      value,
+      label: getAward(value).name[language],
+    })),
+  });
+};
+
+type SeasonBasics = {
+  readonly [Key in "closes" | "name" | "opens" | "year"]?: Season[Key] | undefined;
+};
+
+export const checkSeason = (
+  language: Language,
+  { name = "", year, opens, closes }: SeasonBasics,
+) => {
+  const { errors } = seasonMessages[language];
+  return {
+    name: slugify(name) === "" && errors.name,
+    opens:
+      year !== undefined && opens !== undefined && opensBeforeYear(opens, year) && errors.early,
+    closes: opens !== undefined && closes !== undefined && closes < opens && errors.order,
+  };
+};
+
 /** The form that opens a season: its name, dates, campaign and awards. */
 export const seasonForm = (language: Language, campaigns: readonly Campaign[]) => {
   const messages = seasonMessages[language];
@@ -94,45 +150,19 @@ export const seasonForm = (language: Language, campaigns: readonly Campaign[]) =
   return defineForm(
     language,
     {
-      kind: field.choice({
-        label: messages.kind,
-        error: errors.kind,
-        options: SeasonKind.options.map((value) => ({
-          value,
-          label: registryMessages[language].seasonKinds[value],
-        })),
-      }),
-      name: field.line({
-        label: messages.name,
-        hint: messages.nameHint,
-        error: errors.name,
-        maxChars: 200,
-      }),
-      year: field.year({ label: messages.year }),
-      opens: field.date({ label: messages.opens, error: errors.opens }),
-      closes: field.date({ label: messages.closes, error: errors.closes }),
+      ...seasonFields(language),
       ...campaignFields(language, campaigns),
-      awards: field.checkboxes({
-        label: messages.awards,
-        error: errors.awards,
-        options: nationalAwardCodes.map((value) => ({
-          value,
-          label: getAward(value).name[language],
-        })),
-      }),
+      awards: awardsField(language, undefined),
       flags: field.number({ label: messages.flags, error: errors.flags, min: 1, max: 50 }),
       published: publicationDaysField(language),
       pledge: pledgeField(language, "required"),
     },
     (values) => {
-      const { name = "", year, opens, closes } = values;
+      const { opens, closes } = values;
       const campaign = resolveCampaign(values, campaigns);
       return {
         ...checkNewCampaign(language, values, campaigns),
-        name: slugify(name) === "" && errors.name,
-        opens:
-          year !== undefined && opens !== undefined && opensBeforeYear(opens, year) && errors.early,
-        closes: opens !== undefined && closes !== undefined && closes < opens && errors.order,
+        ...checkSeason(language, values),
         campaign:
           campaign &&
           [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)) &&

@@ -112,6 +112,7 @@ const FurtherLinks = ({ pageContext, viewer, linkPath = "" }: Props) => {
     [isOfficer, routes.newNomination(), messages.newNomination],
     [isOfficer, routes.nominations(), messages.allNominations],
     [isReviewer, `${linkPath}${routes.submissions()}`, messages.submissions],
+    [isReviewer, routes.provinceSeasons(), messages.provinceSeasons],
     [findDeskSeat(viewer) !== undefined, routes.desk(), messages.board],
     [viewer.seats.some(({ isStandIn }) => !isStandIn), routes.standIn(), messages.nameStandIn],
   ];

@@ -2,6 +2,7 @@ import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail
 import type { Instant } from "../../../schemas/primitives.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import {
   buildNominationMail,
   nominationFactsBlock,
@@ -60,7 +61,7 @@ export const draftMissedMail = (context: NominationMailContext, { id, due }: Dra
       `Hồ sơ đã lỡ hạn nộp ${formatDay(due)}: ${context.nomination.nominee.name}`,
       [
         paragraph(
-          "Đợt xét đã hết hạn nhận hồ sơ. Hồ sơ vẫn được lưu. Ban Tổ chức cán bộ đã được báo; nếu đợt xét được gia hạn, ông/bà nộp được ngay.",
+          `Đợt xét đã hết hạn nhận hồ sơ. Hồ sơ vẫn được lưu. ${isProvincial(context.nomination) ? "Liên minh HTX tỉnh" : "Ban Tổ chức cán bộ"} đã được báo; nếu đợt xét được gia hạn, ông/bà nộp được ngay.`,
         ),
         nominationFactsBlock(context),
         nominationPageButton(context, "Xem hồ sơ"),
@@ -69,7 +70,7 @@ export const draftMissedMail = (context: NominationMailContext, { id, due }: Dra
     id,
   );
 
-/** Builds the email that tells the desk that nearly finished drafts have missed a season. */
+/** Builds the email that tells a season's organiser that nearly finished drafts have missed it. */
 export const seasonMissedMail = (
   context: NominationMailContext,
   { id, due }: DraftNotice,
@@ -87,7 +88,7 @@ export const seasonMissedMail = (
         {
           kind: "button",
           label: "Xem hạn của đợt xét",
-          url: `${context.publicUrl}${routes.registrySeason(context.nomination.seasonId)}`,
+          url: `${context.publicUrl}${(isProvincial(context.nomination) ? routes.provinceSeason : routes.registrySeason)(context.nomination.seasonId)}`,
         },
       ],
     ),

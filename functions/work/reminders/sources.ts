@@ -160,7 +160,9 @@ async function followUpDrafts(
   const now = deps.clock.now();
   if (!isWorkingHour(now)) return 0;
   let sent = 0;
-  for (const season of (await deps.registry.listSeasons()).filter((one) => isEnding(one, now))) {
+  const organiserIds = [undefined, ...(await deps.registry.listAlliances()).map(({ id }) => id)];
+  const seasons = await mapInBatches(organiserIds, (id) => deps.registry.listSeasons(id));
+  for (const season of seasons.flat().filter((one) => isEnding(one, now))) {
     const due = endOfDay(season.closes);
     const missedIds: string[] = [];
     let cursor: string | undefined;
@@ -180,7 +182,7 @@ async function followUpDrafts(
       cursor = page.next;
     } while (cursor !== undefined && !isOutOfTime());
     const nominationIds = missedIds.toSorted().slice(0, maxMissedDrafts);
-    if (missedIds.length > 0)
+    if (missedIds.length > 0 && season.allianceId === undefined)
       await deps.stalls.saveMissedDrafts({ seasonId: season.id, due, nominationIds });
   }
   return sent;

@@ -2,7 +2,7 @@ import type { Bilingual } from "../../primitives.ts";
 
 /** A question of an achievement report. Its answer is printed under `heading`. */
 export type OutlineQuestion = {
-  /** Every outline has `achievements`, the only answer that an older or imported nomination has. */
+  /** Every report has `achievements`, the only answer that an older or imported nomination has. */
   readonly key: "about" | "achievements" | "methods" | "community";
   readonly heading: string;
   readonly ask: Bilingual;

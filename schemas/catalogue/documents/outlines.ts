@@ -1,6 +1,6 @@
 import type { Bilingual } from "../../primitives.ts";
 import type { OrganisationKind } from "../../registry/registry.ts";
-import type { AwardCode, NomineeKind } from "../awards.ts";
+import { type AwardCode, type NomineeKind, needsOnlyMerit } from "../awards.ts";
 import { womenFirst } from "../votes/vote-rules.ts";
 import {
   type OutlineFigure,
@@ -173,6 +173,7 @@ export const getReportOutline = (
   nominee: NomineeKind,
   owner: OrganisationKind,
 ): ReportOutline => {
+  if (needsOnlyMerit(award)) return { questions: [], figures: [] };
   if (nominee === "individual") return individualOutlines[award] ?? workerOutline;
   return officeKinds.includes(owner) ? officeOutline : businessOutline;
 };

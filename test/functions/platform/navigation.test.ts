@@ -8,7 +8,7 @@ describe("the main navigation", () => {
   it.each<[RoleName[], string[]]>([
     [[], []],
     [["officer"], ["/nominations"]],
-    [["reviewer"], ["/nominations", "/campaigns", "/registry/organisations"]],
+    [["reviewer"], ["/nominations", "/province/seasons", "/campaigns", "/registry/organisations"]],
     [["cluster-voter"], ["/sessions"]],
     [["council-member"], ["/sessions"]],
     [["council-chair"], ["/sessions", "/reports/results"]],

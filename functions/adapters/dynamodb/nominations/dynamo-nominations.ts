@@ -12,6 +12,7 @@ import { awaitsVote } from "../../../../schemas/rules/registry/cluster.rules.ts"
 import { hashNominationRecords } from "../../../../schemas/rules/record-hashes.rules.ts";
 import { QueuedReview } from "../../../../schemas/work/queued-review.ts";
 import { awaitsDispatch, isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
+import { isNationalAward } from "../../../../schemas/catalogue/awards.ts";
 import type { NominationStore } from "../../../ports/nominations.ts";
 import {
   awaitedSeat,
@@ -159,7 +160,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       ...chained.map((event): TableWrite => ({
         put: {
           ...keys.event(event.nominationId, event.number),
-          ...buildChangeFeedKeys(event),
+          ...(isNationalAward(saved.award) && buildChangeFeedKeys(event)),
           ...event,
         },
         when: "absent",

@@ -3,11 +3,11 @@ import {
   selectFiguresToAsk,
   parseWorkerCounts,
 } from "../../../../functions/nominations/report-content/reported-figures.rules.ts";
-import { awardCodes, awards } from "../../../../schemas/catalogue/awards.ts";
+import { awardCodes, awards, needsOnlyMerit } from "../../../../schemas/catalogue/awards.ts";
 import { getReportOutline } from "../../../../schemas/catalogue/documents/outlines.ts";
 
 it("every report outline asks for achievements and has no duplicate question", () => {
-  for (const code of awardCodes) {
+  for (const code of awardCodes.filter((one) => !needsOnlyMerit(one))) {
     for (const kind of awards[code].for) {
       for (const owner of ["cooperative", "provincial-alliance"] as const) {
         const { questions, figures } = getReportOutline(code, kind, owner);

@@ -1,0 +1,97 @@
+import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { Fold } from "../../platform/components/fold.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { provinceSeasonMessages } from "./province-season.messages.ts";
+import { seasonMessages } from "./season.messages.ts";
+
+type Props = {
+  readonly pageContext: PageContext;
+  readonly alliance: Organisation;
+  readonly form: FormState;
+};
+
+export const provinceSeasonsPath = (allianceId: string): string =>
+  `${routes.provinceSeasons()}?alliance=${allianceId}`;
+
+type ListProps = Props & {
+  readonly seasons: readonly Season[];
+  /** A season accepts nominations now or later, so a new one is rarely wanted. */
+  readonly hasCurrent: boolean;
+  readonly wasSaved: boolean;
+};
+
+/** Renders a province's seasons and the form that opens one. */
+export const ProvinceSeasonsPage = (props: ListProps) => {
+  const { pageContext, alliance, seasons, hasCurrent, wasSaved, form } = props;
+  const { language } = pageContext;
+  const messages = provinceSeasonMessages[language];
+  const fields = (
+    <ConfirmStep
+      draftChoices
+      action={provinceSeasonsPath(alliance.id)}
+      submitLabel={seasonMessages[language].act}
+    >
+      <FormFields form={form} />
+    </ConfirmStep>
+  );
+  return (
+    <Layout pageContext={pageContext} title={messages.title}>
+      <FormProblems form={form} />
+      {wasSaved && (
+        <Notice kind="done" title={messages.saved}>
+          <p>{messages.savedNext}</p>
+        </Notice>
+      )}
+      <PageHead title={messages.title} caption={alliance.name} lead={messages.lead} />
+      {seasons.length > 0 && (
+        <section aria-labelledby="seasons">
+          <h2 id="seasons">{messages.seasons}</h2>
+          <LinkList
+            items={seasons.map(({ id, name, opens, closes }) => ({
+              href: routes.provinceSeason(id),
+              title: name,
+              hint: messages.between(formatShortDate(opens), formatShortDate(closes)),
+            }))}
+          />
+        </section>
+      )}
+      {hasCurrent ? (
+        <Fold title={messages.openAnother} open={form.errors.length > 0}>
+          {fields}
+        </Fold>
+      ) : (
+        <section aria-labelledby="open">
+          <h2 id="open">{messages.open}</h2>
+          {fields}
+        </section>
+      )}
+    </Layout>
+  );
+};
+
+export const EditProvinceSeasonPage = (props: Props & { readonly season: Season }) => {
+  const { pageContext, alliance, season, form } = props;
+  const messages = provinceSeasonMessages[pageContext.language];
+  return (
+    <Layout pageContext={pageContext} title={messages.edit}>
+      <FormProblems form={form} />
+      <PageHead title={messages.edit} caption={season.name} lead={messages.editLead} />
+      <ConfirmStep
+        form={form}
+        action={routes.provinceSeason(season.id)}
+        submitLabel={messages.save}
+        back={{ href: provinceSeasonsPath(alliance.id), label: messages.back }}
+      >
+        <FormFields form={form} />
+      </ConfirmStep>
+    </Layout>
+  );
+};
