@@ -7,7 +7,7 @@ import type {
   NominationSummary,
   ListedNomination,
   Nomination,
-  PublishedNomination,
+  
 } from "../../schemas/nominations/nomination.ts";
 import type { Objection } from "../../schemas/nominations/objection.ts";
 import type { ListedPerson, PeopleList } from "../../schemas/nominations/people-list.ts";
@@ -15,6 +15,7 @@ import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../schemas/nominations/stage.ts";
 import type { QueuedReview } from "../../schemas/work/queued-review.ts";
+import type { PublishedNomination } from "../../schemas/nominations/published-nomination.ts";
 import type { Page, BatchPosition } from "./paging.ts";
 
 /** A nomination update and everything that is written with it in one transaction. */

@@ -219,17 +219,6 @@ export const listedNominationAttributes = (): readonly string[] =>
   Object.keys(Nomination.omit(dossierFields).shape);
 export type ListedNomination = z.infer<typeof ListedNomination>;
 
-/** The fields of a nomination that the public may read during its objection period. */
-export const PublishedNomination = Nomination.pick({
-  id: true,
-  seasonId: true,
-  award: true,
-  nominee: true,
-  province: true,
-  state: true,
-}).extend({ published: z.object({ from: Instant, until: Instant }) });
-export type PublishedNomination = z.infer<typeof PublishedNomination>;
-
 /**
  * The fields that show whom an organisation has nominated for which award, drafts included, and the
  * outcome.

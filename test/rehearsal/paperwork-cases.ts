@@ -86,7 +86,7 @@ export const paperworkCases: Readonly<Record<string, (host: SeasonHost) => Promi
   "open and edit a province's season": async ({ url }) => {
     const reviewer = demoUsers.reviewerIn["Gia Lai"];
     await submit(url, reviewer, "/province/seasons", { name: "Đợt thử" });
-    await submit(url, reviewer, "/province/seasons/lmhtx-gia-lai-dot-thu", { flags: "2" });
+    await submit(url, reviewer, "/province/seasons/lien-minh-htx-gia-lai-dot-thu", { flags: "2" });
   },
   "set a season's competence": ({ url }) =>
     submit(url, desk, "/registry/seasons/bang-khen-2022/competence", { openToCooperatives: [] }),

@@ -17,7 +17,7 @@ const scoped = (partition: string, allianceId: string | undefined) =>
   allianceId === undefined ? partition : `${partition}#${allianceId}`;
 
 const padTo3 = (value: number) => String(value).padStart(3, "0");
-const padTo6 = (value: number) => String(value).padStart(6, "0");
+export const padTo6 = (value: number) => String(value).padStart(6, "0");
 
 /** Builds the primary keys of the work table's items, except those private to one store. */
 export const keys = {
@@ -132,16 +132,6 @@ export const keys = {
     PK: `WAITING#${sweep}`,
     SK: `${seasonId}#${awaited}`,
   }),
-  /** A list of people to nominate together, with one item per spreadsheet row. */
-  peopleList: (id: string): ItemKey => ({ PK: `PEOPLE-LIST#${id}`, SK: "LIST" }),
-  listedPerson: (id: string, row: number): ItemKey => ({
-    PK: `PEOPLE-LIST#${id}`,
-    SK: `PERSON#${padTo6(row)}`,
-  }),
-  listedFile: (id: string, fileId: string): ItemKey => ({
-    PK: `PEOPLE-LIST#${id}`,
-    SK: `FILE#${fileId}`,
-  }),
   dossier: (id: string, version: number): ItemKey => ({
     PK: `NOMINATION#${id}`,
     SK: `DOSSIER#${padTo3(version)}`,
@@ -183,10 +173,7 @@ export const keys = {
   knownBrowser: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "KNOWN" }),
 } as const;
 
-/**
- * Returns whether a key belongs to a registry row: an organisation, person, seat list, season or
- * campaign.
- */
+/** Whether a key belongs to an organisation, person, seat list, season or campaign. */
 export const isRegistryKey = ({ SK }: Pick<ItemKey, "SK">): boolean =>
   ["ORG", "PERSON", "SEATS", "SEASON", "CAMPAIGN"].includes(SK);
 

@@ -1,5 +1,6 @@
-import { type Nomination, PublishedNomination } from "../../../schemas/nominations/nomination.ts";
+import { type Nomination,  } from "../../../schemas/nominations/nomination.ts";
 import { Objection } from "../../../schemas/nominations/objection.ts";
+import { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
 import type { NominationStore } from "../../ports/nominations.ts";
 import { listDeskAlerts } from "./desk/desk-alerts.ts";
 import { keys, indexPartitions } from "./keys.ts";

@@ -1,11 +1,11 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import type { PublishedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { nomineesMessages } from "./nominees.messages.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";

@@ -21,6 +21,7 @@ import { loadDraftProgress } from "./draft-emails.ts";
 import { type Findings, followUp } from "./follow-up.ts";
 import type { ReminderDeps } from "./reminder-round.ts";
 import { sendNewMails } from "./send-new-mails.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 
 /** The sweep's steps that list records and follow up their work. Each returns the number of emails. */
 export const workSources = [

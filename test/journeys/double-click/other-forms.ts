@@ -95,7 +95,11 @@ export function listOtherForms({
     ],
     [undefined, ["/", "/language"], { language: "en" }],
     [demoUsers.reviewerIn["Gia Lai"], "/province/seasons", { name: "Đợt bấm hai lần" }],
-    [demoUsers.reviewerIn["Gia Lai"], "/province/seasons/lmhtx-gia-lai-dot-bam-hai-lan", { flags: "2" }],
+    [
+      demoUsers.reviewerIn["Gia Lai"],
+      "/province/seasons/lien-minh-htx-gia-lai-dot-bam-hai-lan",
+      { flags: "2" },
+    ],
     [desk, "/registry/seasons/co-thi-dua-2022", { closes: "2022-12-20", reason }],
     [
       desk,

@@ -1,8 +1,21 @@
 import { DossierFile } from "../../../../schemas/files/dossier.ts";
 import { ListedPerson, PeopleList } from "../../../../schemas/nominations/people-list.ts";
 import type { PeopleListStore } from "../../../ports/nominations.ts";
-import { keys } from "../keys.ts";
+import { padTo6, type ItemKey } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
+
+const listKeys = {
+  /** A list of people to nominate together, with one item per spreadsheet row. */
+  peopleList: (id: string): ItemKey => ({ PK: `PEOPLE-LIST#${id}`, SK: "LIST" }),
+  listedPerson: (id: string, row: number): ItemKey => ({
+    PK: `PEOPLE-LIST#${id}`,
+    SK: `PERSON#${padTo6(row)}`,
+  }),
+  listedFile: (id: string, fileId: string): ItemKey => ({
+    PK: `PEOPLE-LIST#${id}`,
+    SK: `FILE#${fileId}`,
+  }),
+};
 
 /** After this long, the list's nominations no longer need it, or it was abandoned. */
 const ttlSeconds = 180 * 86_400;
@@ -20,32 +33,32 @@ export const dynamoPeopleLists = (table: WorkTable): PeopleListStore => {
       for (let at = 0; at < people.length; at += batchSize)
         await table.write(
           people.slice(at, at + batchSize).map((person) => ({
-            put: { ...keys.listedPerson(list.id, person.row), ...timeToLive(list), ...person },
+            put: { ...listKeys.listedPerson(list.id, person.row), ...timeToLive(list), ...person },
           })),
         );
       // Write the list item last, so that a list never exists without all of its people.
-      const put = { ...keys.peopleList(list.id), ...timeToLive(list), ...list, version: 1 };
+      const put = { ...listKeys.peopleList(list.id), ...timeToLive(list), ...list, version: 1 };
       await table.write([{ put, when: "absent" }]);
     },
 
-    find: (id) => table.get(PeopleList, keys.peopleList(id)),
+    find: (id) => table.get(PeopleList, listKeys.peopleList(id)),
 
     listPeople: (id) =>
-      table.queryAll(ListedPerson, { partition: keys.peopleList(id).PK, prefix: "PERSON#" }),
+      table.queryAll(ListedPerson, { partition: listKeys.peopleList(id).PK, prefix: "PERSON#" }),
 
     listFiles: async (id) => {
-      const partition = keys.peopleList(id).PK;
+      const partition = listKeys.peopleList(id).PK;
       const files = await table.queryAll(DossierFile, { partition, prefix: "FILE#" });
       return files.sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
     },
 
     save: async (list, files = []) => {
       const saved = { ...list, version: list.version + 1 };
-      const put = { ...keys.peopleList(list.id), ...timeToLive(list), ...saved };
+      const put = { ...listKeys.peopleList(list.id), ...timeToLive(list), ...saved };
       await table.write([
         { put, when: { version: list.version } },
         ...files.map((file) => ({
-          put: { ...keys.listedFile(list.id, file.id), ...timeToLive(list), ...file },
+          put: { ...listKeys.listedFile(list.id, file.id), ...timeToLive(list), ...file },
         })),
       ]);
       return saved;
