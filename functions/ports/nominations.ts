@@ -7,7 +7,6 @@ import type {
   NominationSummary,
   ListedNomination,
   Nomination,
-  
 } from "../../schemas/nominations/nomination.ts";
 import type { Objection } from "../../schemas/nominations/objection.ts";
 import type { ListedPerson, PeopleList } from "../../schemas/nominations/people-list.ts";

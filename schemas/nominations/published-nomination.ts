@@ -12,4 +12,3 @@ export const PublishedNomination = Nomination.pick({
   state: true,
 }).extend({ published: z.object({ from: Instant, until: Instant }) });
 export type PublishedNomination = z.infer<typeof PublishedNomination>;
-

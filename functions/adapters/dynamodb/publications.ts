@@ -1,4 +1,4 @@
-import { type Nomination,  } from "../../../schemas/nominations/nomination.ts";
+import { type Nomination } from "../../../schemas/nominations/nomination.ts";
 import { Objection } from "../../../schemas/nominations/objection.ts";
 import { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
 import type { NominationStore } from "../../ports/nominations.ts";
