@@ -1,5 +1,6 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -11,7 +12,6 @@ import type { Deps } from "../../ports/deps.ts";
 import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/registry/merger.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { proposeChange } from "../proposals/propose-change.ts";
-import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
 import { mergeMessages } from "../units/merge.messages.ts";
 import { isResultOf, listUnmergeable, mergeForm, toSuccessor } from "./merge.rules.ts";
 import { findLastActivityDay, previewMergeEffects } from "./merge-effects.ts";
@@ -35,81 +35,77 @@ type MergeDeps = DepsFrom<typeof dependencies>;
  * Merges several alliances into one from a given day, in three steps: form, preview and
  * confirmation. If any of them has a cluster voter, a second approval is needed.
  */
-export async function mergeAlliances(
-  deps: MergeDeps,
-  { pageContext, viewer, seat: administrator, method, form }: AuthorisedRequest,
-): Promise<Reply> {
+export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { pageContext, viewer, seat: administrator, method, form } = request;
   const { registry, clock } = deps;
   const today = toLocalDate(clock.now());
   const alliances = await registry.listAlliances();
   const definition = mergeForm(pageContext.language, alliances, today);
-  const showForm = (state: StateOf<typeof mergeForm>, status?: number) =>
-    htmlReply(
-      MergePage({
-        pageContext,
-        form: state,
-        unmergeable: listUnmergeable(alliances, today),
-        planned: alliances.filter((alliance) => isPendingMerger(alliance, today)),
-      }),
-      status,
-    );
-  if (method === "GET") return showForm(definition.blank());
-  const step = form.getAll("step").join();
-  const parsed = definition.parse(form);
-  if (step === "edit") return showForm({ ...parsed, errors: [] });
-  if (step === "merge" && alliances.some((alliance) => isResultOf(alliance, parsed)))
+  const step = method === "POST" ? form.getAll("step").join() : "";
+  if (
+    step === "merge" &&
+    alliances.some((alliance) => isResultOf(alliance, definition.parse(form)))
+  )
     return seeOther(routes.registryLog());
-  if (!parsed.values) return showForm(parsed, 422);
-
-  const { members, from, reason } = parsed.values;
-  const lastActivityDay = from < today ? await findLastActivityDay(deps, members, from) : undefined;
-  if (lastActivityDay !== undefined && from <= lastActivityDay) {
-    const { contradicted } = mergeMessages[pageContext.language].errors;
-    return showForm(
-      withErrors(parsed, { from: contradicted(formatShortDate(lastActivityDay)) }),
-      422,
-    );
-  }
-  const successor = toSuccessor(parsed.values, alliances);
-  const predecessors = successor.predecessors.flatMap(
-    (id) => alliances.find((alliance) => alliance.id === id) ?? [],
-  );
-  const [effects, { version }] = await Promise.all([
-    previewMergeEffects(deps, successor, predecessors),
-    deps.seatChanges.getLogHead(),
-  ]);
-  const previewProps = {
+  const pageProps = {
     pageContext,
-    successor,
-    predecessors,
-    effects,
-    form: parsed,
-    formVersion: String(version),
+    unmergeable: listUnmergeable(alliances, today),
+    planned: alliances.filter((alliance) => isPendingMerger(alliance, today)),
   };
-  if (step !== "merge") return htmlReply(PreviewMergePage(previewProps));
+  return serveForm(request, {
+    form: definition,
+    isGoingBack: step === "edit",
+    render: (state) => MergePage({ ...pageProps, form: state }),
+    save: async (values, posted) => {
+      const { members, from, reason } = values;
+      const lastActivityDay =
+        from < today ? await findLastActivityDay(deps, members, from) : undefined;
+      if (lastActivityDay !== undefined && from <= lastActivityDay) {
+        const { contradicted } = mergeMessages[pageContext.language].errors;
+        return { errors: { from: contradicted(formatShortDate(lastActivityDay)) } };
+      }
+      const successor = toSuccessor(values, alliances);
+      const predecessors = successor.predecessors.flatMap(
+        (id) => alliances.find((alliance) => alliance.id === id) ?? [],
+      );
+      const [effects, { version }] = await Promise.all([
+        previewMergeEffects(deps, successor, predecessors),
+        deps.seatChanges.getLogHead(),
+      ]);
+      const previewProps = {
+        pageContext,
+        successor,
+        predecessors,
+        effects,
+        form: posted,
+        formVersion: String(version),
+      };
+      if (step !== "merge") return htmlReply(PreviewMergePage(previewProps));
 
-  const merges = { heir: successor, before: predecessors.map(({ name }) => name) };
-  if (!effects.seats.some(({ role }) => role === "cluster-voter")) {
-    await saveMerger(deps, successor, {
-      actor: actorFromSeat(administrator),
-      facts: mergerLogFacts(merges, reason),
-    });
-    return seeOther(routes.registryLog());
-  }
-  const { person } = viewer;
-  const proposed = await proposeChange(deps, {
-    by: { person, seat: administrator },
-    seat: administrator,
-    leaving: person,
-    next: person,
-    signsAs: undefined,
-    reason,
-    formVersion: form.get("shown") ?? "",
-    merges,
+      const merges = { heir: successor, before: predecessors.map(({ name }) => name) };
+      if (!effects.seats.some(({ role }) => role === "cluster-voter")) {
+        await saveMerger(deps, successor, {
+          actor: actorFromSeat(administrator),
+          facts: mergerLogFacts(merges, reason),
+        });
+        return routes.registryLog();
+      }
+      const { person } = viewer;
+      const proposed = await proposeChange(deps, {
+        by: { person, seat: administrator },
+        seat: administrator,
+        leaving: person,
+        next: person,
+        signsAs: undefined,
+        reason,
+        formVersion: form.get("shown") ?? "",
+        merges,
+      });
+      return proposed.outcome === "proposed"
+        ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
+        : htmlReply(PreviewMergePage({ ...previewProps, noApprover: true }), 409);
+    },
   });
-  return proposed.outcome === "proposed"
-    ? seeOther(`${routes.registry()}?proposed=${proposed.proposal.id}#proposals`)
-    : htmlReply(PreviewMergePage({ ...previewProps, noApprover: true }), 409);
 }
 
 /** Stores a merger, treating a resubmitted form as success. */

@@ -1,4 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -28,8 +29,9 @@ const dependencies = [
  */
 export async function undoMerger(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer, seat: administrator, method, params, form }: AuthorisedRequest,
+  request: AuthorisedRequest,
 ): Promise<Reply> {
+  const { pageContext, viewer, seat: administrator, method, params, form } = request;
   const { registry, clock } = deps;
   const today = toLocalDate(clock.now());
   const successor = await registry.findOrganisation(params["alliance"] ?? "");
@@ -52,40 +54,39 @@ export async function undoMerger(
     before: predecessors.map(({ name }) => name),
     undone: true,
   } as const;
-  const definition = undoMergerForm(pageContext.language);
-  const parsed = definition.parse(form);
-  const pageProps = {
-    pageContext,
-    merges,
-    needsApproval,
-    form: method === "GET" ? definition.blank() : parsed,
-    formVersion: form.get("shown") ?? String(version),
-  };
-  if (method === "GET") return htmlReply(UndoMergerPage(pageProps));
-  if (!parsed.values) return htmlReply(UndoMergerPage(pageProps), 422);
-  const { reason } = parsed.values;
-  if (!needsApproval) {
-    const audit = { actor: actorFromSeat(administrator), facts: mergerLogFacts(merges, reason) };
-    await registry.cancelMerger(successor.id, audit).catch((error: unknown) => {
-      // A concurrent request cancelled it first.
-      if (!(error instanceof IllegalMove)) throw error;
-    });
-    return seeOther(routes.registryLog());
-  }
-  const { person } = viewer;
-  const proposed = await proposeChange(deps, {
-    by: { person, seat: administrator },
-    seat: administrator,
-    leaving: person,
-    next: person,
-    signsAs: undefined,
-    reason,
-    formVersion: pageProps.formVersion,
-    merges,
+  const formVersion = form.get("shown") ?? String(version);
+  const pageProps = { pageContext, merges, needsApproval, formVersion };
+  return serveForm(request, {
+    form: undoMergerForm(pageContext.language),
+    render: (state) => UndoMergerPage({ ...pageProps, form: state }),
+    save: async ({ reason }, posted) => {
+      if (!needsApproval) {
+        const audit = {
+          actor: actorFromSeat(administrator),
+          facts: mergerLogFacts(merges, reason),
+        };
+        await registry.cancelMerger(successor.id, audit).catch((error: unknown) => {
+          // A concurrent request cancelled it first.
+          if (!(error instanceof IllegalMove)) throw error;
+        });
+        return routes.registryLog();
+      }
+      const { person } = viewer;
+      const proposed = await proposeChange(deps, {
+        by: { person, seat: administrator },
+        seat: administrator,
+        leaving: person,
+        next: person,
+        signsAs: undefined,
+        reason,
+        formVersion,
+        merges,
+      });
+      return proposed.outcome === "proposed"
+        ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
+        : htmlReply(UndoMergerPage({ ...pageProps, form: posted, noApprover: true }), 409);
+    },
   });
-  return proposed.outcome === "proposed"
-    ? seeOther(`${routes.registry()}?proposed=${proposed.proposal.id}#proposals`)
-    : htmlReply(UndoMergerPage({ ...pageProps, noApprover: true }), 409);
 }
 
 export const handler = page({

@@ -2,12 +2,12 @@ import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { type FieldMessages, withErrors } from "../../platform/forms/form.rules.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { assertUnchanged } from "../editing/assert-unchanged.ts";
 import { resolveCampaign } from "../../campaigns/choose-campaign.rules.ts";
@@ -23,8 +23,9 @@ const dependencies = [providers.clock, providers.registry];
  */
 export function openSeason(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, seat, method, query, form }: AuthorisedRequest,
+  request: AuthorisedRequest,
 ): Promise<Reply> {
+  const { pageContext, seat, method, query, form } = request;
   return retryOnConflict(async () => {
     const { registry, clock } = deps;
     const [seasons, campaignYears] = await Promise.all([
@@ -40,44 +41,41 @@ export function openSeason(
       return seeOther(`${routes.newSeason()}?like=${last?.id ?? ""}`);
     }
     const campaigns = await registry.findCampaignsForSeasons([...seasons, ...campaignYears]);
-    const definition = seasonForm(pageContext.language, campaigns);
-    if (method === "GET") {
-      const template = seasons.find(({ id }) => id === templateId);
+    const template = method === "GET" ? seasons.find(({ id }) => id === templateId) : undefined;
+    return serveForm(request, {
+      form: seasonForm(pageContext.language, campaigns),
       // Cooperatives read these names in Vietnamese, whatever the desk's interface language.
-      const initialForm = template
+      defaults: template
         ? nextSeasonForm(template, campaigns)
-        : firstSeasonForm(toLocalDate(clock.now()), seasonMessages.vi.defaultNames);
-      return htmlReply(
-        SeasonPage({ pageContext, campaigns, template, form: definition.blank(initialForm) }),
-      );
-    }
-    const parsed = definition.parse(form);
-    const refuse = (found: FieldMessages<typeof parsed.fields>) =>
-      htmlReply(SeasonPage({ pageContext, campaigns, form: withErrors(parsed, found) }), 422);
-    const campaign = parsed.values && resolveCampaign(parsed.values, campaigns);
-    if (!parsed.values || !campaign) return refuse({});
-    const season = toSeason(parsed.values, campaign, form.getAll("awards"), seasons);
-    const redirect = seeOther(`${routes.registry()}?year=${season.year}&said=season`);
-    const existing = await registry.findSeason(season.id);
-    if (existing) {
-      // An identical season means that the form was resubmitted.
-      return canonicalJson(existing) === canonicalJson(season)
-        ? redirect
-        : refuse({ name: seasonMessages[pageContext.language].errors.taken });
-    }
-    await registry.saveEdit(
-      {
-        seasons: [season],
-        campaigns: (await registry.findCampaign(campaign.id)) ? [] : [campaign],
+        : firstSeasonForm(toLocalDate(clock.now()), seasonMessages.vi.defaultNames),
+      render: (state) => SeasonPage({ pageContext, campaigns, template, form: state }),
+      save: async (values) => {
+        const campaign = resolveCampaign(values, campaigns);
+        if (!campaign) return { errors: {} };
+        const season = toSeason(values, campaign, form.getAll("awards"), seasons);
+        const redirect = `${routes.registry()}?year=${season.year}&said=season`;
+        const existing = await registry.findSeason(season.id);
+        if (existing) {
+          // An identical season means that the form was resubmitted.
+          return canonicalJson(existing) === canonicalJson(season)
+            ? redirect
+            : { errors: { name: seasonMessages[pageContext.language].errors.taken } };
+        }
+        await registry.saveEdit(
+          {
+            seasons: [season],
+            campaigns: (await registry.findCampaign(campaign.id)) ? [] : [campaign],
+          },
+          {
+            kind: "added",
+            precondition: assertUnchanged(undefined, () => registry.findSeason(season.id)),
+            actor: actorFromSeat(seat),
+            facts: { name: season.name, season: season.id },
+          },
+        );
+        return redirect;
       },
-      {
-        kind: "added",
-        precondition: assertUnchanged(undefined, () => registry.findSeason(season.id)),
-        actor: actorFromSeat(seat),
-        facts: { name: season.name, season: season.id },
-      },
-    );
-    return redirect;
+    });
   });
 }
 
