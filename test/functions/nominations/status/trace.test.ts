@@ -165,12 +165,12 @@ describe("a council vote that has not been opened", () => {
   });
 
   it("does not once its campaign has ended, and says so", async () => {
-    const { findCampaign } = deps.registry;
-    const ended: typeof findCampaign = async (id) => ({
-      ...(await findCampaign(id))!,
+    const { findSeasonCampaign } = deps.registry;
+    const ended: typeof findSeasonCampaign = async (season) => ({
+      ...(await findSeasonCampaign(season))!,
       until: "2022-11-30",
     });
-    deps = { ...deps, registry: { ...deps.registry, findCampaign: ended } };
+    deps = { ...deps, registry: { ...deps.registry, findSeasonCampaign: ended } };
     deps.setNow("2022-12-20T03:00:00.000Z");
     const why = "Chưa mở được phiên: phong trào thi đua của đợt này không còn hiệu lực";
     expect(await readTrace()).toMatchObject({ why, buttons: ["Mở danh bạ"] });
