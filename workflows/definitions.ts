@@ -65,7 +65,6 @@ export const stateMachines = {
   },
 } as const;
 
-/** The name of a state machine. */
 export type MachineName = keyof typeof stateMachines;
 
 /** The name of a Lambda task that a state machine calls. */

@@ -20,7 +20,7 @@ const backoff = {
 
 /**
  * Runs a read-modify-write under an optimistic lock, and runs it again while it throws `StaleWrite`.
- * The operation must read the record afresh on every attempt; attempts are numbered from 1.
+ * The operation must read the record again on every attempt; attempts are numbered from 1.
  *
  * @example
  * await retryOnConflict(async () => {

@@ -9,7 +9,6 @@ import type { OneTimeCredential, WebSession } from "../../schemas/auth/web-sessi
  * or code.
  */
 export type PasskeyStore = {
-  /** Lists a person's active passkeys. */
   readonly listByPerson: (personId: string) => Promise<Passkey[]>;
   /**
    * Verifies an authentication response against the challenge and returns the passkey that signed

@@ -154,7 +154,6 @@ export type SeatingStore = {
     seatingVersion: number,
     mails?: readonly Mail[],
   ) => Promise<SeatingOutcome>;
-  /** Revokes a deputy's mandate. */
   readonly revokeMandate: (
     mandate: Mandate,
     now: Instant,

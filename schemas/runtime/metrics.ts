@@ -19,7 +19,7 @@ export type FailureMetric = (typeof failureMetrics)[number];
 /** Every metric that functions publish. infra/monitors.ts puts it on the dashboard of both hosts. */
 export type ProductMetric = OperationMetric | FailureMetric | "HandledErrors";
 
-/** Measurements of troubles that raise no error, with their units. */
+/** Measurements of problems that raise no error, with their units. */
 export const operationMetrics = {
   OldestUnsentMailAge: "Seconds",
   SilentVotes: "Count",

@@ -6,7 +6,7 @@ import type { Seat, Person, PersonRole } from "../registry/registry.ts";
 import { routes } from "../routes/routes.ts";
 import type { DeadlineFacts } from "../rules/deadline.rules.ts";
 
-/** Whoever holds a seat, one person, or the owner of an address, who may have no account. */
+/** A seat's holders, one person, or the owner of an address, who may have no account. */
 export type Party = Seat | { readonly personId: string } | { readonly email: string };
 
 /**
@@ -62,7 +62,7 @@ export type Obligation<Kind extends string = string> = Request<Kind> & {
   readonly isStage?: boolean | undefined;
   /** It may rightly be left undone, so it is never late and is listed last. */
   readonly isOptional?: boolean | undefined;
-  /** Since when a dossier stands still for want of it, if that precedes the deadline. */
+  /** When a dossier stalled because of this work, if that was before the deadline. */
   readonly stalledSince?: Instant | undefined;
   /** The route that gives a signed-in person their link, if it is not `/open`. */
   readonly openPath?: string | undefined;

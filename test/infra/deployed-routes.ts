@@ -44,7 +44,7 @@ export function findPossibleTargets(
     return matches ? [{ name, routeMethod, pattern, regex }] : [];
   });
   const full = matching.filter(({ pattern }) => !pattern.endsWith("+}"));
-  const mostSpecific = full.filter(
+  const bestMatches = full.filter(
     (wide) =>
       !full.some(
         (narrow) =>
@@ -55,6 +55,6 @@ export function findPossibleTargets(
       ),
   );
   const fallback = gatewayRoutes.filter(({ key }) => key === "$default");
-  const chosen = [mostSpecific, matching, fallback].find((routes) => routes.length > 0) ?? [];
+  const chosen = [bestMatches, matching, fallback].find((routes) => routes.length > 0) ?? [];
   return [...new Set(chosen.map(({ name }) => name))];
 }

@@ -1,7 +1,7 @@
 // @module-tag full
 import { expect, it } from "vitest";
 import { runFaults, type InjectedFault } from "../../infra/scenarios/faults/run-faults.ts";
-import { kindName } from "../../infra/scenarios/faults/trouble.ts";
+import { kindName } from "../../infra/scenarios/faults/disruption.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 
 /** One season: every bad day, and a fault of each service. */
@@ -27,21 +27,23 @@ const expectedNames = {
   "sweep-step-fails": "SweepFailures",
 };
 
-it("names every trouble of a season, and loses and duplicates nothing", async () => {
+it("names every disruption of a season, and loses and duplicates nothing", async () => {
   await using folder = await createTempFolder();
   const kinds = Object.keys(expectedNames);
-  const troubles: InjectedFault[] = [];
+  const disruptions: InjectedFault[] = [];
   const result = await runFaults({
     folder: folder.path,
     times: kinds.length,
     seed: 20_221_031,
     kinds,
-    onFault: (trouble) => {
-      troubles.push(trouble);
+    onFault: (disruption) => {
+      disruptions.push(disruption);
     },
   });
   expect(result).toEqual({ seasons: 1, faults: [] });
-  const namings = new Map(troubles.map((trouble) => [kindName(trouble), trouble.namedBy]));
+  const namings = new Map(
+    disruptions.map((disruption) => [kindName(disruption), disruption.namedBy]),
+  );
   for (const [kind, name] of Object.entries(expectedNames))
     expect(namings.get(kind), kind).toContainEqual(name);
 }, 600_000);

@@ -1,20 +1,24 @@
 import { describe, expect, it } from "vitest";
 import { watchAlarms } from "../../infra/scenarios/faults/naming.ts";
-import { getKind, kindNames, planTroubles } from "../../infra/scenarios/faults/plan-troubles.ts";
-import { judgeTrouble } from "../../infra/scenarios/faults/run-faults.ts";
+import {
+  getKind,
+  kindNames,
+  planDisruptions,
+} from "../../infra/scenarios/faults/plan-disruptions.ts";
+import { judgeDisruption } from "../../infra/scenarios/faults/run-faults.ts";
 import { readScript, scenes } from "../../infra/scenarios/faults/scenes.ts";
-import { summariseTroubles } from "../../infra/scenarios/faults/summarise-troubles.ts";
+import { summariseDisruptions } from "../../infra/scenarios/faults/summarise-disruptions.ts";
 import { createFigureStore } from "../../infra/local/host/monitoring/figures.ts";
 
-describe("the plan of troubles", () => {
+describe("the plan of disruptions", () => {
   it("depends on the seed alone", async () => {
-    const plan = await planTroubles({ times: 200, seed: 7 });
-    expect(await planTroubles({ times: 200, seed: 7 })).toEqual(plan);
-    expect(await planTroubles({ times: 200, seed: 8 })).not.toEqual(plan);
+    const plan = await planDisruptions({ times: 200, seed: 7 });
+    expect(await planDisruptions({ times: 200, seed: 7 })).toEqual(plan);
+    expect(await planDisruptions({ times: 200, seed: 8 })).not.toEqual(plan);
   });
 
   it.each([-3, 0, 1, 99_999])("has every kind five times in 200, with seed %i", async (seed) => {
-    const seasons = await planTroubles({ times: 200, seed });
+    const seasons = await planDisruptions({ times: 200, seed });
     const byKind = Map.groupBy(seasons.flat(), ({ kind }) => kind);
     expect(seasons.flat()).toHaveLength(200);
     expect(kindNames.filter((name) => (byKind.get(name)?.length ?? 0) < 5)).toEqual([]);
@@ -30,16 +34,22 @@ describe("the plan of troubles", () => {
   });
 
   it("refuses an unknown kind and lists the known ones", async () => {
-    await expect(planTroubles({ times: 1, seed: 1, kinds: ["rain"] })).rejects.toThrow(
-      /"rain" is no kind of trouble.*host-killed/u,
+    await expect(planDisruptions({ times: 1, seed: 1, kinds: ["rain"] })).rejects.toThrow(
+      /"rain" is no kind of disruption.*host-killed/u,
     );
   });
 });
 
-describe("a played trouble", () => {
-  const trouble = { id: 0, kind: "s3-paused", scene: scenes.signing, seconds: 1, afterRequests: 0 };
+describe("a played disruption", () => {
+  const disruption = {
+    id: 0,
+    kind: "s3-paused",
+    scene: scenes.signing,
+    seconds: 1,
+    afterRequests: 0,
+  };
   const judge = (namedBy: string[], problem?: string) =>
-    judgeTrouble(trouble, { event: "played", id: 0, namedBy, problem });
+    judgeDisruption(disruption, { event: "played", id: 0, namedBy, problem });
 
   it("fails the run if nothing named it, or if it was mishandled", () => {
     expect(judge(["ServerErrors"])).toEqual([]);
@@ -49,7 +59,7 @@ describe("a played trouble", () => {
     ]);
   });
 
-  it("is not named by an earlier trouble's alarm, or by an unrelated one", () => {
+  it("is not named by an earlier disruption's alarm, or by an unrelated one", () => {
     let now = 0;
     const store = createFigureStore(() => (now += 1));
     store.record("ServerErrors");
@@ -68,8 +78,8 @@ describe("a played trouble", () => {
       scene: scenes.signing,
       namedBy,
     });
-    const troubles = [played("paused", "A", "B"), played("flood", "C"), played("paused")];
-    expect(summariseTroubles(troubles).split("\n")).toEqual([
+    const disruptions = [played("paused", "A", "B"), played("flood", "C"), played("paused")];
+    expect(summariseDisruptions(disruptions).split("\n")).toEqual([
       "Kind        Count  Named by",
       "ses-flood       1  C",
       "ses-paused      2  A + B (1), NOTHING (1)",

@@ -124,7 +124,7 @@ export async function signDecision(
     };
     const passkeyProps = allow.length > 0 ? { proof, unproven } : {};
     const status = changed || unproven ? 409 : isIncomplete ? 422 : 200;
-    // After any other refusal nothing is selected, so that the signer chooses afresh.
+    // After any other refusal nothing is selected, so that the signer chooses again.
     const state = isIncomplete ? parsed : definition.blank();
     return htmlReply(SignDecisionPage({ ...facts, ...passkeyProps, form: state }), status);
   };

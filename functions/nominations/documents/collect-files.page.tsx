@@ -24,7 +24,6 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 export type UploadPageInfo = {
   readonly over: string;
   readonly lead: string;
-  /** URL of the upload page. */
   readonly uploadUrl: string;
   readonly back: { readonly href: string; readonly label: string };
   readonly scoresUrl?: string;

@@ -58,7 +58,7 @@ export const reviewMessages = defineMessages({
     errors: {
       choose: "Chưa có gì được ghi. Chọn một ý kiến: đồng ý, trả lại hoặc không đồng ý",
       score: "Điểm thẩm định phải là số nguyên từ 0 đến 100, ví dụ: 87",
-      "nothing-to-mend": "Đánh dấu ít nhất một mục cần bổ sung",
+      "nothing-returned": "Đánh dấu ít nhất một mục cần bổ sung",
       "reason-missing": (part: string) => `Ghi điều cần bổ sung ở “${part}”`,
       "reject-reason": "Ghi lý do không đồng ý; đơn vị đề nghị sẽ đọc lý do này",
     },
@@ -157,7 +157,7 @@ export const reviewMessages = defineMessages({
     errors: {
       choose: "Nothing was recorded. Choose an answer: approve, return or reject",
       score: "The appraised score must be a whole number from 0 to 100, for example 87",
-      "nothing-to-mend": "Tick at least one part to complete",
+      "nothing-returned": "Tick at least one part to complete",
       "reason-missing": (part: string) => `Say what is missing in “${part}”`,
       "reject-reason": "Give the reason for rejecting; the nominating unit will read it",
     },

@@ -43,7 +43,7 @@ export const administratorTakesOver = ({ id }: ListedNomination): Successor<"tak
   group: undefined,
 });
 
-/** A dossier is edited by its unit's officers, and by whoever wrote it on their behalf. */
+/** A dossier is edited by its unit's officers, and by the person who wrote it on their behalf. */
 export const askAuthors = (nomination: ListedNomination) => ({
   responsible: [
     { role: "officer", organisationId: nomination.ownerId } as const,

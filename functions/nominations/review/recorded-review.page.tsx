@@ -19,7 +19,6 @@ type Props = {
   readonly recorded: RecordedReview;
   /** A different answer was just posted and was not recorded. */
   readonly tooLate: boolean;
-  /** URL of the reviewer's pending list. */
   readonly listUrl: string;
 };
 

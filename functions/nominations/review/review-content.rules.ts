@@ -19,7 +19,6 @@ export type ReviewContent = {
   readonly seasonName: string;
   /** The reviewer's name, and the organisation for which they review. */
   readonly reviewer: { readonly name: string; readonly body: string };
-  /** Name of the nominating organisation. */
   readonly ownerName: string;
   /** The nominating organisation's pledge for the year. */
   readonly pledge: Pledge | undefined;

@@ -115,7 +115,7 @@ const reviewForm = (language: Language, reviewed: Reviewed) => {
   return defineForm(language, fields, (values) => ({
     ...checkReasons(language, values, scoredLines(reviewed), "appraised"),
     "fix-text":
-      values["answer"] === "return" && returnsNothing(values) && errors["nothing-to-mend"],
+      values["answer"] === "return" && returnsNothing(values) && errors["nothing-returned"],
   }));
 };
 

@@ -29,7 +29,6 @@ export type Trace = {
   /** When the desk last sent a reminder by hand. */
   readonly remindedAt: Instant | undefined;
   readonly stall: Stall | undefined;
-  /** The session that is voting on it. */
   readonly session: Pick<SessionSummary, "closesAt" | "id" | "state"> | undefined;
   readonly voteObstacle: Extract<Blocker, "campaign" | "voters"> | undefined;
   /** Empty unless the viewer is on the desk. */

@@ -15,7 +15,6 @@ type Props = {
   readonly nominees: readonly PublishedNomination[];
   readonly units: readonly Pick<Organisation, "id" | "name">[];
   readonly seasons: readonly Pick<Season, "id" | "name">[];
-  /** Cursor of the next page. */
   readonly next: string | undefined;
 };
 

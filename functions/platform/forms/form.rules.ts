@@ -38,7 +38,6 @@ export type ParsedForm<F extends Fields> = FormState<F> & {
   readonly status: 409 | 422;
 };
 
-/** A form in one language. */
 export type FormDefinition<F extends Fields> = {
   /** The form for new input, with optional defaults. */
   readonly blank: (defaults?: FieldInput<F>) => FormState<F>;

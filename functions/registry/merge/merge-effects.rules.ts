@@ -7,7 +7,6 @@ import type { Cluster, PersonRole } from "../../../schemas/registry/registry.ts"
  */
 export type MergeEffects = {
   readonly cooperatives: number;
-  /** Number of nominations in progress. */
   readonly nominations: number;
   /** Each seat at the merging alliances, with its holder before and after the merger. */
   readonly seats: readonly {

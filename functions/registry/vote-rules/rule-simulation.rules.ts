@@ -26,7 +26,6 @@ export type ResultDifference = {
 /** What a proposed voting rule would have changed in the past sessions that were checked. */
 export type RuleSimulation = {
   readonly differences: readonly ResultDifference[];
-  /** Number of sessions recounted. */
   readonly recountedCount: number;
   /** Opening dates of the first and last session read; absent if there were none. */
   readonly days?: { readonly first: LocalDate; readonly last: LocalDate };

@@ -26,7 +26,6 @@ import { shareRows } from "./shares.rules.ts";
 type Props = {
   readonly pageContext: PageContext;
   readonly report: FairnessReport;
-  /** The selectable years. */
   readonly years: readonly number[];
 };
 

@@ -22,7 +22,6 @@ import { formatResultsProse } from "./results-prose.rules.ts";
 type Props = {
   readonly pageContext: PageContext;
   readonly results: ResultsReport;
-  /** The selectable years. */
   readonly years: readonly number[];
 };
 

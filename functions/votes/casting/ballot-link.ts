@@ -123,7 +123,7 @@ export async function resolveBallotLink(
 
 /**
  * The voters and nominees are most of a session's size and never change, so the ballots of a first
- * round share them. The state, the keys and the handed-over seats are always read afresh.
+ * round share them. The state, the keys and the handed-over seats are never cached.
  */
 async function loadSession(
   { clock, sessions }: Pick<Deps, "clock" | "sessions">,

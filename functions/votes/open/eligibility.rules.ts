@@ -27,7 +27,6 @@ export type EligibilityFacts = {
   readonly campaign: Pick<Campaign, "from" | "until"> | undefined;
   readonly electorate: readonly Pick<Voter, "recusedFrom">[];
   readonly rule: VoteRule;
-  /** The day of the session. */
   readonly day: LocalDate;
 };
 

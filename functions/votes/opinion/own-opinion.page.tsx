@@ -18,7 +18,6 @@ type Props = {
   readonly pageContext: PageContext;
   readonly session: Session;
   readonly round: number;
-  /** Path of the member's ballot page. */
   readonly ballotPath: string;
   readonly reading: OpinionTranscription;
   readonly scan: PinnedScan;

@@ -1,6 +1,5 @@
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Messages of the home page. */
 export const taskMessages = defineMessages({
   vi: {
     idle: "Có việc mới, ông/bà sẽ nhận thư và thấy việc đó ở đây.",

@@ -10,7 +10,7 @@ import { TaskListItem } from "./task-row.page.tsx";
 import { rowMessages } from "../kinds.messages.ts";
 import type { TaskRow } from "../task.rules.ts";
 import { taskMessages } from "./home.messages.ts";
-import type { ResendOutcome } from "./said.rules.ts";
+import type { ResendOutcome } from "./resend-outcome.rules.ts";
 import type { SentRow } from "./sent.rules.ts";
 import { RouteDots } from "../../nominations/evidence/route-dots.page.tsx";
 

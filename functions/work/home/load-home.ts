@@ -8,7 +8,7 @@ import type { Deps } from "../../ports/deps.ts";
 import type { HomeView } from "./home.page.tsx";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
-import { resendOutcomes } from "./said.rules.ts";
+import { resendOutcomes } from "./resend-outcome.rules.ts";
 import {
   describeJoinRequests,
   describeOpened,

@@ -12,7 +12,7 @@ import { type Reply, seeOther } from "../../platform/reply.ts";
 import { buildReviewerLink } from "../digest/digest.mails.ts";
 import { workDependencies } from "../records/work-deps.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";
-import { homeSaying } from "./said.rules.ts";
+import { homeNoticeUrl } from "./resend-outcome.rules.ts";
 import { aboutStage } from "../../nominations/dossier/dossier-work.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { type TaskRow, toTask } from "../task.rules.ts";
@@ -37,9 +37,9 @@ export async function openTask(
     form.get("task") === "reconsider"
       ? await findDispatchReview(deps, viewer, form.get("subject"))
       : await findLinkedRow(deps, viewer, form);
-  if (!row || row.needsEmail) return seeOther(homeSaying("gone"));
+  if (!row || row.needsEmail) return seeOther(homeNoticeUrl("gone"));
   if (!(await deps.webSessions.tryConsumeRateLimit(`open ${person.id}`, maxOpenedLinksPerHour)))
-    return seeOther(homeSaying("tooOften"));
+    return seeOther(homeNoticeUrl("tooOften"));
   if (row.kind === "review" && row.nomination) {
     const link = buildReviewerLink(person, row.tasks, deps.clock.now());
     const listId = awaitsDispatch(row.nomination) ? undefined : submittedListId(row.nomination);
@@ -47,7 +47,7 @@ export async function openTask(
     if (link) return seeOther(`${routes.reviewList(await deps.issueLink(link))}/${path}`);
   }
   const [link] = await loadOwnLinks(deps, viewer, row);
-  if (!link) return seeOther(homeSaying("gone"));
+  if (!link) return seeOther(homeNoticeUrl("gone"));
   return seeOther(linkRoutes[link.purpose](await deps.issueLink(copyLink(link))));
 }
 

@@ -12,7 +12,7 @@ import { workDependencies } from "../records/work-deps.ts";
 import { rowTitle } from "../row-text.rules.ts";
 import type { TaskRow } from "../task.rules.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";
-import { type ResendOutcome, homeSaying } from "./said.rules.ts";
+import { type ResendOutcome, homeNoticeUrl } from "./resend-outcome.rules.ts";
 
 export const resendDependencies = [
   ...workDependencies,
@@ -87,7 +87,7 @@ export async function resendOwnLinks(
   deps: ResendDeps,
   { viewer, form }: Pick<SignedInRequest, "form" | "viewer">,
 ): Promise<Reply> {
-  return seeOther(homeSaying(await resendLinks(deps, viewer, form)));
+  return seeOther(homeNoticeUrl(await resendLinks(deps, viewer, form)));
 }
 
 export const handler = page({

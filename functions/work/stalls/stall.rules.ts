@@ -114,7 +114,7 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   if (!work || work.blockedBy === "hold") return undefined;
   if (work.kind === "cluster" && !isProvincial(nomination))
     return buildStall(nomination, "no-cluster", since);
-  // Whoever wrote a dossier for a unit can act without the unit's officers.
+  // The person who wrote a dossier for a unit can act without the unit's officers.
   if (holders.length === 0 && work.responsible.length === 1)
     return buildStall(nomination, "vacant", since);
   if (areAllRecused(wait)) return buildStall(nomination, "recused", since);

@@ -11,7 +11,7 @@ export const listFiredAlarms = (host: Pick<Host, "figures">, ...names: string[])
 
 /**
  * Returns a function that lists which of the given alarms have fired since this call. An alarm
- * that is still on from an earlier trouble counts only if it got a new data point.
+ * that is still on from an earlier disruption counts only if it got a new data point.
  */
 export const watchAlarms = (host: Pick<Host, "figures">): ((...names: string[]) => string[]) => {
   const before = new Map(host.figures().map(({ name, lastAlarmAt }) => [name, lastAlarmAt]));
@@ -22,7 +22,7 @@ export const watchAlarms = (host: Pick<Host, "figures">): ((...names: string[]) 
       .map(({ name }) => name);
 };
 
-/** Signs in again, because troubles move the clock past a session's end. */
+/** Signs in again, because disruptions move the clock past a session's end. */
 export const signInAgain = ({ url }: Host, email: string): Promise<SimulatedBrowser> => {
   closeBrowsers();
   return signedInBrowser(url, email);

@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { describeError } from "../../local/errors.ts";
-import { getKind } from "./plan-troubles.ts";
+import { getKind } from "./plan-disruptions.ts";
 import { runFaults, type InjectedFault } from "./run-faults.ts";
-import { describeNaming, summariseTroubles } from "./summarise-troubles.ts";
-import { kindName } from "./trouble.ts";
+import { describeNaming, summariseDisruptions } from "./summarise-disruptions.ts";
+import { kindName } from "./disruption.ts";
 
 const usage = "usage: npm run faults -- [--times N] [--seed N] [--kinds A,B] [--json]";
 
@@ -25,7 +25,7 @@ const parseOptions = () => {
   return { times, seed, kinds, json: values.json };
 };
 
-/** Runs troubled seasons. Returns exit code 0 if every trouble was named and nothing was lost. */
+/** Runs disrupted seasons. Returns exit code 0 if every disruption was named and nothing was lost. */
 const playFaults = async (): Promise<number> => {
   const { times, seed, kinds, json } = parseOptions();
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-faults-"));
@@ -34,22 +34,22 @@ const playFaults = async (): Promise<number> => {
   print(
     `The flag season of Tây Nguyên, with ${times} injected faults (--seed ${seed}), in ${folder}\n`,
   );
-  const troubles: InjectedFault[] = [];
+  const disruptions: InjectedFault[] = [];
   const onFault = (injected: InjectedFault) => {
-    troubles.push(injected);
+    disruptions.push(injected);
     const { service, what, seconds, namedBy } = injected;
     const duration = seconds > 0 ? ` for ${seconds} s` : "";
-    const number = String(troubles.length).padStart(4);
+    const number = String(disruptions.length).padStart(4);
     print(`${number}  ${service} ${what}${duration}: named by ${describeNaming(namedBy)}`);
   };
   const { seasons, faults } = await runFaults({ folder, times, seed, kinds, onFault });
-  print(`\n${summariseTroubles(troubles)}`);
-  if (json) console.log(JSON.stringify({ seed, seasons, troubles, faults }));
+  print(`\n${summariseDisruptions(disruptions)}`);
+  if (json) console.log(JSON.stringify({ seed, seasons, troubles: disruptions, faults }));
   for (const fault of faults) console.error(`suy-ton: ${fault}`);
   if (faults.length > 0) return 1;
   rmSync(folder, { recursive: true });
   print(
-    `\n${seasons} seasons finished; every trouble was named, every record was verified, and nothing was lost or duplicated.`,
+    `\n${seasons} seasons finished; every disruption was named, every record was verified, and nothing was lost or duplicated.`,
   );
   return 0;
 };

@@ -6,11 +6,11 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { startHost } from "../../local/host/host.ts";
 import { findSeasonViolations } from "./check-season.ts";
-import { getKind, planTroubles } from "./plan-troubles.ts";
+import { getKind, planDisruptions } from "./plan-disruptions.ts";
 import { hasProcessGroups } from "../../signals.js";
-import { SeasonMessage, type PlannedTrouble } from "./trouble.ts";
+import { SeasonMessage, type PlannedDisruption } from "./disruption.ts";
 
-/** A trouble that was played. `seconds` is its duration in virtual time, if it has a planned one. */
+/** A disruption that was played. `seconds` is its duration in virtual time, if it has a planned one. */
 export type InjectedFault = {
   readonly service: string;
   readonly what: string;
@@ -21,7 +21,7 @@ export type InjectedFault = {
   readonly namedBy: readonly string[];
 };
 
-type FaultRunOptions = Parameters<typeof planTroubles>[0] & {
+type FaultRunOptions = Parameters<typeof planDisruptions>[0] & {
   /** A new folder that receives one data folder per season. */
   readonly folder: string;
   readonly onFault: (injected: InjectedFault) => void;
@@ -32,8 +32,8 @@ type FaultRunResult = { readonly seasons: number; readonly faults: readonly stri
 
 type Played = Extract<SeasonMessage, { event: "played" }>;
 
-/** Returns a violation if the product mishandled a trouble, or if nothing named it. */
-export const judgeTrouble = ({ kind, scene }: PlannedTrouble, played: Played): string[] => {
+/** Returns a violation if the product mishandled a disruption, or if nothing named it. */
+export const judgeDisruption = ({ kind, scene }: PlannedDisruption, played: Played): string[] => {
   if (played.problem !== undefined) return [`${kind} at ${scene}: ${played.problem}`];
   return played.namedBy.length > 0
     ? []
@@ -41,11 +41,11 @@ export const judgeTrouble = ({ kind, scene }: PlannedTrouble, played: Played): s
 };
 
 /**
- * Runs the flag season repeatedly until `times` troubles have been played. Checks that each was
+ * Runs the flag season repeatedly until `times` disruptions have been played. Checks that each was
  * named, and each season's outcome.
  */
 export const runFaults = async (options: FaultRunOptions): Promise<FaultRunResult> => {
-  const plans = await planTroubles(options);
+  const plans = await planDisruptions(options);
   const faults: string[] = [];
   for (const [index, plan] of plans.entries()) {
     const dataDir = join(options.folder, `season-${index + 1}`);
@@ -58,18 +58,18 @@ export const runFaults = async (options: FaultRunOptions): Promise<FaultRunResul
 
 const runSeason = async (
   dataDir: string,
-  plan: readonly PlannedTrouble[],
+  plan: readonly PlannedDisruption[],
   onFault: FaultRunOptions["onFault"],
 ): Promise<string[]> => {
-  const pending = new Map(plan.map((trouble) => [trouble.id, trouble]));
+  const pending = new Map(plan.map((disruption) => [disruption.id, disruption]));
   const faults: string[] = [];
   const onPlayed = (played: Played) => {
-    const trouble = pending.get(played.id);
-    if (!trouble) throw new Error(`trouble ${played.id} in ${dataDir} was played twice`);
+    const disruption = pending.get(played.id);
+    if (!disruption) throw new Error(`disruption ${played.id} in ${dataDir} was played twice`);
     pending.delete(played.id);
-    faults.push(...judgeTrouble(trouble, played));
-    const { service, what } = getKind(trouble.kind);
-    const { seconds, scene } = trouble;
+    faults.push(...judgeDisruption(disruption, played));
+    const { service, what } = getKind(disruption.kind);
+    const { seconds, scene } = disruption;
     onFault({ service, what, seconds, scene, namedBy: played.namedBy });
   };
   let ending: Ending | undefined;
@@ -85,18 +85,18 @@ const runSeason = async (
   }
 };
 
-/** Empty if the season finished. `killedBy` is the id of a trouble. */
+/** Empty if the season finished. `killedBy` is the id of a disruption. */
 type Ending = { readonly killedBy?: number; readonly failure?: string };
 
 /** Runs one host process until the season ends, or kills it when the plan says so. */
 const runHostProcess = async (
   dataDir: string,
-  plan: readonly PlannedTrouble[],
+  plan: readonly PlannedDisruption[],
   killedBy: number | undefined,
   onPlayed: (played: Played) => void,
 ): Promise<Ending> => {
   const env = { DATA_DIR: dataDir, PLAN: JSON.stringify(plan), KILLED: String(killedBy ?? "") };
-  const child = spawn(process.execPath, [join(import.meta.dirname, "troubled-season.ts")], {
+  const child = spawn(process.execPath, [join(import.meta.dirname, "disrupted-season.ts")], {
     env: { ...process.env, ...env },
     stdio: ["ignore", "pipe", "pipe"],
     // Its own process group, so that its children are killed with it.

@@ -1,6 +1,6 @@
 import { playTayNguyen } from "../demo/play-tay-nguyen.ts";
 
-/** The scenes of the Tây Nguyên season that some troubles need, by their Vietnam time. */
+/** The scenes of the Tây Nguyên season that some disruptions need, by their Vietnam time. */
 export const scenes = {
   dossiers: "2022-10-03T08:30",
   provinceReviews: "2022-10-05T09:00",
@@ -14,7 +14,7 @@ export const scenes = {
   signing: "2022-10-31T08:30",
 } as const;
 
-/** Builds a trouble's `fitsScene`. */
+/** Builds a disruption's `fitsScene`. */
 export const only =
   (...names: (keyof typeof scenes)[]) =>
   (at: string): boolean =>

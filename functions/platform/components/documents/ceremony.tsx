@@ -7,7 +7,6 @@ type Props = {
   /** The document's number and date, as ordinary text. */
   readonly facts: readonly { readonly label: string; readonly value: string }[];
   readonly miniature: Child;
-  /** Buttons. */
   readonly children?: Child;
 };
 

@@ -7,7 +7,6 @@ import { usePageContext } from "../use-page-context.ts";
 type BesideProps = {
   /** What is read: left on a wide screen, first on a narrow one. */
   readonly documents: Child;
-  /** The heading of the form. */
   readonly title: string;
   readonly children?: Child;
 };

@@ -9,7 +9,6 @@ type Props = {
   readonly form?: FormState;
   /** Includes radio buttons and checkboxes in the draft. A consent box and a verdict named `answer` stay out. */
   readonly draftChoices?: boolean;
-  /** The URL that the form posts to. */
   readonly action: string;
   /** The submit button's label, which names the action: "Trả lại hồ sơ". */
   readonly submitLabel: string;

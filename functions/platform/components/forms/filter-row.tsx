@@ -10,7 +10,6 @@ type Props = {
   readonly label: string;
   /** Whether a filter is active. Shows a link that clears it. */
   readonly filtered?: boolean;
-  /** The filter fields. */
   readonly children?: Child;
 };
 

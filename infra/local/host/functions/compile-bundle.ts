@@ -20,7 +20,7 @@ const globalNames = [
 /** The globals that the host substitutes for Node's own when it runs a bundle. */
 type BundleGlobals = Readonly<Record<(typeof globalNames)[number], unknown>>;
 
-/** A compiled bundle. Each call evaluates it afresh with the given globals. */
+/** A compiled bundle. Each call evaluates it again with the given globals. */
 export type CompiledBundle = (globals: BundleGlobals) => void;
 
 /** By this time, the functions have compiled most of the code they need. */

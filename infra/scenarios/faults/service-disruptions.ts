@@ -4,8 +4,8 @@ import type { Host } from "../../local/host/host.ts";
 import { faultableServices, pause, type Fault, type FaultableService } from "./fault-proxies.ts";
 import { watchAlarms } from "./naming.ts";
 import { only } from "./scenes.ts";
-import { ensure, type TroubleContext, type TroubleKind } from "./trouble.ts";
-import { faultTimeoutSeconds } from "./troubled-host.ts";
+import { ensure, type DisruptionContext, type DisruptionKind } from "./disruption.ts";
+import { faultTimeoutSeconds } from "./disrupted-host.ts";
 import { bystander, requestPage } from "./user-actions.ts";
 
 /*
@@ -41,16 +41,16 @@ const probes: Readonly<Record<FaultableService, Probe>> = {
 
 /** Plays a fault that the product must treat as temporary: pages say 503, and workflows retry. */
 const playFault = async (
-  { troubled, seconds }: TroubleContext,
+  { disrupted, seconds }: DisruptionContext,
   service: FaultableService,
   fault: Fault,
 ): Promise<string[]> => {
-  const { host } = troubled;
+  const { host } = disrupted;
   const { send, alarms } = probes[service];
   const fired = watchAlarms(host);
   using active = new DisposableStack();
-  active.use(troubled.shortenTimeouts());
-  active.use(troubled.beginFault(service, fault));
+  active.use(disrupted.shortenTimeouts());
+  active.use(disrupted.beginFault(service, fault));
   // At most just over a function timeout passes in real time, and the rest on the virtual clock.
   const realMs = Math.min(seconds * 100, (faultTimeoutSeconds + 0.3) * 1_000);
   const [status = 503] = await Promise.all([send(host), sleep(realMs)]);
@@ -64,7 +64,11 @@ const playFault = async (
 
 const usesS3 = only("dossiers", "resubmission", "provinceSubmission", "councilBallots", "signing");
 
-const serviceTrouble = (service: FaultableService, what: string, fault: Fault): TroubleKind => ({
+const serviceDisruption = (
+  service: FaultableService,
+  what: string,
+  fault: Fault,
+): DisruptionKind => ({
   service,
   what,
   timing: "during",
@@ -86,7 +90,7 @@ const retryableErrors = [
 const clockJumpMs = 16 * 60_000;
 
 /** The clock jumps while the first request is under way, and S3 then rejects the requests' time. */
-const clockMoved: TroubleKind = {
+const clockMoved: DisruptionKind = {
   service: "s3",
   what: "clock-moved",
   timing: "during",
@@ -95,7 +99,7 @@ const clockMoved: TroubleKind = {
   play: async (context) => {
     let jump: Promise<void> | undefined;
     const namedBy = await playFault(context, "s3", () => {
-      jump ??= context.troubled.host.clock.advance(clockJumpMs);
+      jump ??= context.disrupted.host.clock.advance(clockJumpMs);
       return { status: 403, error: "RequestTimeTooSkewed" };
     });
     await jump;
@@ -106,16 +110,16 @@ const clockMoved: TroubleKind = {
 const hourMs = 3_600_000;
 
 /** Lambda fails every task until the workflows run out of retries. The sweep then restarts them. */
-const lambdaTimesOut: TroubleKind = {
+const lambdaTimesOut: DisruptionKind = {
   service: "lambda",
   what: "ClientExecutionTimeoutException",
   timing: "around",
   fitsScene: only("appraisal"),
-  play: async ({ troubled, playScene }) => {
-    const { host } = troubled;
+  play: async ({ disrupted, playScene }) => {
+    const { host } = disrupted;
     const fired = watchAlarms(host);
     using fault = new DisposableStack();
-    fault.use(troubled.failTasks("Lambda.ClientExecutionTimeoutException"));
+    fault.use(disrupted.failTasks("Lambda.ClientExecutionTimeoutException"));
     await playScene();
     await host.clock.advance(hourMs);
     ensure(fired("WorkflowFailures").length === 0, "a workflow failed instead of retrying");
@@ -125,18 +129,18 @@ const lambdaTimesOut: TroubleKind = {
   },
 };
 
-export const serviceTroubles: readonly TroubleKind[] = [
+export const serviceDisruptions: readonly DisruptionKind[] = [
   ...faultableServices.flatMap((service) => [
-    serviceTrouble(service, "paused", pause),
-    serviceTrouble(service, "refused", () => "drop"),
-    serviceTrouble(service, "throttled", () =>
+    serviceDisruption(service, "paused", pause),
+    serviceDisruption(service, "refused", () => "drop"),
+    serviceDisruption(service, "throttled", () =>
       service === "s3"
         ? { status: 503, error: "SlowDown" }
         : { status: 400, error: "ThrottlingException" },
     ),
   ]),
   ...retryableErrors.map(([service, error, status]) =>
-    serviceTrouble(service, error, () => ({ status, error })),
+    serviceDisruption(service, error, () => ({ status, error })),
   ),
   clockMoved,
   lambdaTimesOut,

@@ -21,7 +21,7 @@ const functions: Readonly<Record<string, FunctionSpec>> = {
 };
 
 /** An embedded host whose services can be made to fail. */
-export type TroubledHost = Pick<FaultProxies, "beginFault" | "requestCount"> & {
+export type DisruptedHost = Pick<FaultProxies, "beginFault" | "requestCount"> & {
   /** The running host. `restart` replaces it. */
   readonly host: Host;
   /** Gives the functions `faultTimeoutSeconds` until the result is disposed. */
@@ -34,7 +34,7 @@ export type TroubledHost = Pick<FaultProxies, "beginFault" | "requestCount"> & {
   readonly close: () => Promise<void>;
 };
 
-export const startTroubledHost = async (dataDir: string): Promise<TroubledHost> => {
+export const startDisruptedHost = async (dataDir: string): Promise<DisruptedHost> => {
   const proxies = createFaultProxies();
   let hasShortTimeouts = false;
   let taskError: string | undefined;

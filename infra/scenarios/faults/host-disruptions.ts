@@ -7,31 +7,31 @@ import { waitForEmailedLink } from "../demo/mailbox.ts";
 import { pause } from "./fault-proxies.ts";
 import { listFiredAlarms, watchAlarms } from "./naming.ts";
 import { only } from "./scenes.ts";
-import { ensure, type TroubleKind } from "./trouble.ts";
-import { waitingPerFunction } from "./troubled-host.ts";
+import { ensure, type DisruptionKind } from "./disruption.ts";
+import { waitingPerFunction } from "./disrupted-host.ts";
 import { requestPage } from "./user-actions.ts";
 
 /** The parent process sends the SIGKILL. `play` runs in the next process, right after its start. */
-export const hostKilled: TroubleKind = {
+export const hostKilled: DisruptionKind = {
   service: "host",
   what: "killed",
   timing: "during",
-  play: ({ troubled }) => Promise.resolve(listFiredAlarms(troubled.host, "Errors")),
+  play: ({ disrupted }) => Promise.resolve(listFiredAlarms(disrupted.host, "Errors")),
 };
 
 /** The host is off from before a vote's closing time until hours after it. */
-const downAtClosing: TroubleKind = {
+const downAtClosing: DisruptionKind = {
   service: "host",
   what: "down-at-closing",
   timing: "before",
   fitsScene: only("lastBallot"),
   duration: (random) => Math.round((2 + 3 * random) * 3_600),
-  play: async ({ troubled, seconds }) => {
-    const clockFile = join(troubled.host.folder, "clock.txt");
-    await troubled.restart(() => {
+  play: async ({ disrupted, seconds }) => {
+    const clockFile = join(disrupted.host.folder, "clock.txt");
+    await disrupted.restart(() => {
       writeFileSync(clockFile, String(Number(readFileSync(clockFile, "utf8")) + seconds * 1_000));
     });
-    const { host } = troubled;
+    const { host } = disrupted;
     const link = await waitForEmailedLink(host.url, demoUsers.voters["Lâm Đồng"], "ballot", "");
     const { html } = await requestPage(host, link);
     ensure(html.includes('value="review"'), "the last member can no longer vote");
@@ -40,43 +40,45 @@ const downAtClosing: TroubleKind = {
 };
 
 /** The sweep may not list failed workflows. It must report that and do its other steps. */
-const sweepStepFails: TroubleKind = {
+const sweepStepFails: DisruptionKind = {
   service: "sweep",
   what: "step-fails",
   timing: "before",
   fitsScene: only("provinceReviews", "provinceSubmission", "appraisal", "councilBallots"),
-  play: async ({ troubled }) => {
-    const fired = watchAlarms(troubled.host);
+  play: async ({ disrupted }) => {
+    const fired = watchAlarms(disrupted.host);
     using fault = new DisposableStack();
     fault.use(
-      troubled.beginFault("states", (body) =>
+      disrupted.beginFault("states", (body) =>
         body.includes("statusFilter")
           ? { status: 400, error: "AccessDeniedException" }
           : { forward: body },
       ),
     );
-    const { looked } = SweepDeadlinesOutput.parse(await troubled.host.invoke("SweepDeadlines", {}));
+    const { looked } = SweepDeadlinesOutput.parse(
+      await disrupted.host.invoke("SweepDeadlines", {}),
+    );
     ensure(looked > 0, "the sweep stopped at the failed step");
     return fired("SweepFailures");
   },
 };
 
 /** The table is gone, as after a wrong deployment. Pages catch the error, so no function fails. */
-const pagesFail: TroubleKind = {
+const pagesFail: DisruptionKind = {
   service: "pages",
   what: "5xx",
   timing: "before",
-  play: async ({ troubled }) => {
-    const fired = watchAlarms(troubled.host);
+  play: async ({ disrupted }) => {
+    const fired = watchAlarms(disrupted.host);
     using fault = new DisposableStack();
     fault.use(
-      troubled.beginFault("dynamodb", () => ({
+      disrupted.beginFault("dynamodb", () => ({
         status: 400,
         error: "ResourceNotFoundException",
       })),
     );
     for (const path of ["/nominees", "/verify/9/2022", "/api/v1/decisions/9/2022"]) {
-      const { status } = await requestPage(troubled.host, path);
+      const { status } = await requestPage(disrupted.host, path);
       ensure(status >= 500, `${path} answered ${status} without its table`);
     }
     return fired("ServerErrors");
@@ -84,16 +86,16 @@ const pagesFail: TroubleKind = {
 };
 
 /** More objections arrive than may wait. A paused database keeps the first ones from finishing. */
-const overloaded: TroubleKind = {
+const overloaded: DisruptionKind = {
   service: "host",
   what: "overloaded",
   timing: "before",
-  play: async ({ troubled }) => {
-    const { host } = troubled;
+  play: async ({ disrupted }) => {
+    const { host } = disrupted;
     const fired = watchAlarms(host);
     const what = "input-that-must-be-kept";
     using fault = new DisposableStack();
-    fault.use(troubled.beginFault("dynamodb", pause));
+    fault.use(disrupted.beginFault("dynamodb", pause));
     const requests = Array.from({ length: waitingPerFunction * 3 }, () =>
       requestPage(host, `/nominees/${stableId("n", "unknown")}`, { what }),
     );
@@ -109,7 +111,7 @@ const overloaded: TroubleKind = {
   },
 };
 
-export const hostTroubles: readonly TroubleKind[] = [
+export const hostDisruptions: readonly DisruptionKind[] = [
   hostKilled,
   downAtClosing,
   overloaded,

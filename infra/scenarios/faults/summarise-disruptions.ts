@@ -1,12 +1,12 @@
 import type { InjectedFault } from "./run-faults.ts";
-import { kindName } from "./trouble.ts";
+import { kindName } from "./disruption.ts";
 
 export const describeNaming = (namedBy: readonly string[]): string =>
   namedBy.length > 0 ? namedBy.join(" + ") : "NOTHING";
 
-/** Formats a table with each kind of trouble, how often it was played and what named it. */
-export const summariseTroubles = (troubles: readonly InjectedFault[]): string => {
-  const rows = [...Map.groupBy(troubles, kindName)]
+/** Formats a table with each kind of disruption, how often it was played and what named it. */
+export const summariseDisruptions = (disruptions: readonly InjectedFault[]): string => {
+  const rows = [...Map.groupBy(disruptions, kindName)]
     .toSorted(([a], [b]) => a.localeCompare(b, "en"))
     .map(([kind, played]) => {
       const namings = Map.groupBy(played, ({ namedBy }) => describeNaming(namedBy));

@@ -4,7 +4,7 @@ import { demoReviewerFor, demoUsers } from "../demo/demo-users.ts";
 import type { Fault } from "./fault-proxies.ts";
 import { findOnDesk, signInAgain, watchAlarms } from "./naming.ts";
 import { only, readScript } from "./scenes.ts";
-import { ensure, type TroubleKind } from "./trouble.ts";
+import { ensure, type DisruptionKind } from "./disruption.ts";
 import { bystander, countDelivered, remindReviewer, requestPage } from "./user-actions.ts";
 
 const SendEmail = z.looseObject({ Destination: z.object({ ToAddresses: z.tuple([z.string()]) }) });
@@ -28,38 +28,40 @@ const feedbackCases = [
 ] as const;
 
 /** SES accepts a reminder and reports its failure later. The desk must be able to send it again. */
-const feedbackTroubles = feedbackCases.map(([what, prefix, province, notice]): TroubleKind => ({
-  service: "ses",
-  what,
-  timing: "before",
-  fitsScene: only("provinceReviews"),
-  play: async ({ troubled }) => {
-    const { host } = troubled;
-    const reviewer = demoReviewerFor(province);
-    ensure((await findOnDesk(host, notice)).length === 0, "the desk named it beforehand");
-    using fault = new DisposableStack();
-    fault.use(troubled.beginFault("ses", readdress(reviewer, prefix)));
-    await remindReviewer(host, province);
-    fault.dispose();
-    const namedBy = await pollUntil("the desk's page to name it", async () => {
-      const found = await findOnDesk(host, notice);
-      return found.length > 0 ? found : undefined;
-    });
-    const delivered = await countDelivered(host, reviewer);
-    await remindReviewer(host, province);
-    ensure((await countDelivered(host, reviewer)) > delivered, "it could not be sent again");
-    return namedBy;
-  },
-}));
+const feedbackDisruptions = feedbackCases.map(
+  ([what, prefix, province, notice]): DisruptionKind => ({
+    service: "ses",
+    what,
+    timing: "before",
+    fitsScene: only("provinceReviews"),
+    play: async ({ disrupted }) => {
+      const { host } = disrupted;
+      const reviewer = demoReviewerFor(province);
+      ensure((await findOnDesk(host, notice)).length === 0, "the desk named it beforehand");
+      using fault = new DisposableStack();
+      fault.use(disrupted.beginFault("ses", readdress(reviewer, prefix)));
+      await remindReviewer(host, province);
+      fault.dispose();
+      const namedBy = await pollUntil("the desk's page to name it", async () => {
+        const found = await findOnDesk(host, notice);
+        return found.length > 0 ? found : undefined;
+      });
+      const delivered = await countDelivered(host, reviewer);
+      await remindReviewer(host, province);
+      ensure((await countDelivered(host, reviewer)) > delivered, "it could not be sent again");
+      return namedBy;
+    },
+  }),
+);
 
 /** SES refuses the first invitation of a vote. The others must leave at once, and that one later. */
-const oneRefused: TroubleKind = {
+const oneRefused: DisruptionKind = {
   service: "ses",
   what: "BadRequestException",
   timing: "around",
   fitsScene: only("councilVoteOpens"),
-  play: async ({ troubled, playScene }) => {
-    const { host } = troubled;
+  play: async ({ disrupted, playScene }) => {
+    const { host } = disrupted;
     const countPerMember = () =>
       Promise.all(demoUsers.council.map((member) => countDelivered(host, member)));
     const before = await countPerMember();
@@ -69,7 +71,7 @@ const oneRefused: TroubleKind = {
     let refused: string | undefined;
     using fault = new DisposableStack();
     fault.use(
-      troubled.beginFault("ses", (body) => {
+      disrupted.beginFault("ses", (body) => {
         const [to] = parseSendEmail(body).Destination.ToAddresses;
         if (demoUsers.council.some((member) => to.includes(member))) refused ??= to;
         return to === refused ? { status: 400, error: "BadRequestException" } : { forward: body };
@@ -80,24 +82,24 @@ const oneRefused: TroubleKind = {
     const uninvited = await countUninvited();
     ensure(uninvited === 1, `one refused email left ${uninvited} members without an invitation`);
     const namedBy = fired("BackgroundFailures");
-    await troubled.recover();
+    await disrupted.recover();
     ensure((await countUninvited()) === 0, "the refused invitation was not sent again");
     return namedBy;
   },
 };
 
 /** SES accepts every email and delivers none, until the cluster's vote is past half time. */
-const neverDelivered: TroubleKind = {
+const neverDelivered: DisruptionKind = {
   service: "ses",
   what: "never-delivered",
   timing: "around",
   fitsScene: only("clusterVoteOpens"),
   duration: () => 3.25 * 86_400,
-  play: async ({ troubled, seconds, playScene }) => {
-    const { host } = troubled;
+  play: async ({ disrupted, seconds, playScene }) => {
+    const { host } = disrupted;
     const fired = watchAlarms(host);
     using fault = new DisposableStack();
-    fault.use(troubled.beginFault("ses", () => ({ json: { MessageId: "never-delivered" } })));
+    fault.use(disrupted.beginFault("ses", () => ({ json: { MessageId: "never-delivered" } })));
     await playScene();
     await host.clock.advance(seconds * 1_000);
     fault.dispose();
@@ -119,12 +121,12 @@ const floodWaves = 7;
 const requestsPerWave = 12;
 
 /** One client asks for sign-in codes for strangers, just before the council votes. */
-const flood: TroubleKind = {
+const flood: DisruptionKind = {
   service: "ses",
   what: "flood",
   timing: "before",
   fitsScene: only("councilBallots"),
-  play: async ({ troubled: { host } }) => {
+  play: async ({ disrupted: { host } }) => {
     const fired = watchAlarms(host);
     const before = host.mailbox?.size() ?? 0;
     for (let wave = 0; wave < floodWaves; wave += 1) {
@@ -142,8 +144,8 @@ const flood: TroubleKind = {
   },
 };
 
-export const mailTroubles: readonly TroubleKind[] = [
-  ...feedbackTroubles,
+export const mailDisruptions: readonly DisruptionKind[] = [
+  ...feedbackDisruptions,
   oneRefused,
   neverDelivered,
   flood,

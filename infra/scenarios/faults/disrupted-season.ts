@@ -6,34 +6,37 @@ import { createScenarioContext } from "../demo/scenario.ts";
 import { openSceneProgress } from "../demo/scenarios.ts";
 import { loadBaseRegistry, loadDemoRegistry } from "../demo/start-demo.ts";
 import { describeError } from "../../local/errors.ts";
-import { hostKilled } from "./host-troubles.ts";
-import { getKind } from "./plan-troubles.ts";
-import { PlannedTrouble, type SeasonMessage, type TroubleKind } from "./trouble.ts";
-import { startTroubledHost } from "./troubled-host.ts";
+import { hostKilled } from "./host-disruptions.ts";
+import { getKind } from "./plan-disruptions.ts";
+import { PlannedDisruption, type SeasonMessage, type DisruptionKind } from "./disruption.ts";
+import { startDisruptedHost } from "./disrupted-host.ts";
 
 /*
- * Runs the Tây Nguyên flag season with the planned troubles, one at a time. Simulated users retry
- * failed pages. It is a separate process so that it can be killed; KILLED then names that trouble.
+ * Runs the Tây Nguyên flag season with the planned disruptions, one at a time. Simulated users retry
+ * failed pages. It is a separate process so that it can be killed; KILLED then names that disruption.
  */
 
 const { DATA_DIR: dataDir = "", PLAN: planJson = "[]", KILLED: killedId = "" } = process.env;
-const planned = z.array(PlannedTrouble).parse(JSON.parse(planJson));
+const planned = z.array(PlannedDisruption).parse(JSON.parse(planJson));
 const killed = planned.find(({ id }) => String(id) === killedId);
-const troubled = await startTroubledHost(dataDir);
+const disrupted = await startDisruptedHost(dataDir);
 
 const tellParent = (message: SeasonMessage) => process.stdout.write(`${JSON.stringify(message)}\n`);
 
-const listTroubles = (timing: TroubleKind["timing"], at?: string) =>
+const listDisruptions = (timing: DisruptionKind["timing"], at?: string) =>
   planned.filter(
-    (trouble) =>
-      trouble !== killed &&
-      getKind(trouble.kind).timing === timing &&
-      (at === undefined || trouble.scene === at),
+    (disruption) =>
+      disruption !== killed &&
+      getKind(disruption.kind).timing === timing &&
+      (at === undefined || disruption.scene === at),
   );
 
-const play = async ({ id, kind, seconds }: PlannedTrouble, playScene = () => Promise.resolve()) => {
+const play = async (
+  { id, kind, seconds }: PlannedDisruption,
+  playScene = () => Promise.resolve(),
+) => {
   try {
-    const namedBy = await getKind(kind).play({ troubled, seconds, playScene });
+    const namedBy = await getKind(kind).play({ disrupted, seconds, playScene });
     tellParent({ event: "played", id, namedBy: [...namedBy] });
   } catch (error) {
     tellParent({ event: "played", id, namedBy: [], problem: describeError(error) });
@@ -48,7 +51,7 @@ const actUntilDone = async (act: () => Promise<void>): Promise<void> => {
     closeBrowsers();
     try {
       await act();
-      await troubled.host.settled();
+      await disrupted.host.settled();
       return;
     } catch (error) {
       if (Date.now() > deadline) throw error;
@@ -61,14 +64,14 @@ const actUntilDone = async (act: () => Promise<void>): Promise<void> => {
 const patienceMs = 10_000;
 
 /** Plays a scene while its faults hit it. A fault that the scene outruns is played after it. */
-const actDuringFaults = async (act: () => Promise<void>, faults: readonly PlannedTrouble[]) => {
+const actDuringFaults = async (act: () => Promise<void>, faults: readonly PlannedDisruption[]) => {
   const acting = actUntilDone(act).then(() => true);
   const endsWithin = (ms: number) => Promise.race([acting, sleep(ms, false, { ref: false })]);
   for (const fault of faults) {
-    const start = troubled.requestCount() + fault.afterRequests;
+    const start = disrupted.requestCount() + fault.afterRequests;
     // The scene may be waiting for something that the previous fault has delayed.
     const latestStart = Date.now() + patienceMs;
-    while (troubled.requestCount() < start && Date.now() < latestStart) {
+    while (disrupted.requestCount() < start && Date.now() < latestStart) {
       if (await endsWithin(10)) break;
     }
     if (getKind(fault.kind) === hostKilled) {
@@ -77,32 +80,32 @@ const actDuringFaults = async (act: () => Promise<void>, faults: readonly Planne
     }
     await play(fault);
   }
-  while (!(await endsWithin(patienceMs))) await troubled.recover();
+  while (!(await endsWithin(patienceMs))) await disrupted.recover();
 };
 
 if (killed) await play(killed);
-await loadBaseRegistry(troubled.host);
-await loadDemoRegistry(troubled.host);
-if (!killed) for (const { kind } of planned) await getKind(kind).prepare?.(troubled);
+await loadBaseRegistry(disrupted.host);
+await loadDemoRegistry(disrupted.host);
+if (!killed) for (const { kind } of planned) await getKind(kind).prepare?.(disrupted);
 
 // A restarted host takes its previous port, so the address holds for the whole season.
-const { baseUrl, scene } = createScenarioContext(troubled.host.url, openSceneProgress(dataDir));
+const { baseUrl, scene } = createScenarioContext(disrupted.host.url, openSceneProgress(dataDir));
 await playTayNguyen({
   baseUrl,
   scene: (at, what, act) =>
     scene(at, what, async () => {
-      await troubled.host.settled();
-      for (const trouble of listTroubles("before", at)) await play(trouble);
-      const [around] = listTroubles("around", at);
-      const faults = listTroubles("during", at);
+      await disrupted.host.settled();
+      for (const disruption of listDisruptions("before", at)) await play(disruption);
+      const [around] = listDisruptions("around", at);
+      const faults = listDisruptions("during", at);
       if (around) await play(around, () => actUntilDone(act));
       else await actDuringFaults(act, faults);
-      if (around || faults.length > 0 || killed?.scene === at) await troubled.recover();
+      if (around || faults.length > 0 || killed?.scene === at) await disrupted.recover();
     }),
 });
 // To the next morning: both scheduled sweeps and checkpoints run, and reviewers are at work again.
-await troubled.host.clock.advance(24 * 3_600_000);
-await troubled.host.settled();
-for (const trouble of listTroubles("last")) await play(trouble);
-await troubled.close();
+await disrupted.host.clock.advance(24 * 3_600_000);
+await disrupted.host.settled();
+for (const disruption of listDisruptions("last")) await play(disruption);
+await disrupted.close();
 tellParent({ event: "finished" });

@@ -1,24 +1,29 @@
-import { hostKilled, hostTroubles } from "./host-troubles.ts";
-import { mailTroubles } from "./mail-troubles.ts";
-import { restoreTroubles } from "./restore-troubles.ts";
+import { hostKilled, hostDisruptions } from "./host-disruptions.ts";
+import { mailDisruptions } from "./mail-disruptions.ts";
+import { restoreDisruptions } from "./restore-disruptions.ts";
 import { readScript } from "./scenes.ts";
 import { createSeededRandom } from "./seeded-random.ts";
-import { serviceTroubles } from "./service-troubles.ts";
-import { kindName, type PlannedTrouble, type TroubleKind } from "./trouble.ts";
+import { serviceDisruptions } from "./service-disruptions.ts";
+import { kindName, type PlannedDisruption, type DisruptionKind } from "./disruption.ts";
 
-const troubleKinds = [...serviceTroubles, ...mailTroubles, ...hostTroubles, ...restoreTroubles];
+const disruptionKinds = [
+  ...serviceDisruptions,
+  ...mailDisruptions,
+  ...hostDisruptions,
+  ...restoreDisruptions,
+];
 
-export const kindNames: readonly string[] = troubleKinds.map(kindName);
+export const kindNames: readonly string[] = disruptionKinds.map(kindName);
 
-export const getKind = (name: string): TroubleKind => {
-  const kind = troubleKinds.find((one) => kindName(one) === name);
-  if (!kind) throw new Error(`"${name}" is no kind of trouble; use ${kindNames.join(", ")}`);
+export const getKind = (name: string): DisruptionKind => {
+  const kind = disruptionKinds.find((one) => kindName(one) === name);
+  if (!kind) throw new Error(`"${name}" is no kind of disruption; use ${kindNames.join(", ")}`);
   return kind;
 };
 
 /** A kill can hit any write, so a round has several. */
 const killsPerRound = 4;
-const maxTroublesPerSeason = 20;
+const maxDisruptionsPerSeason = 20;
 
 /** In one scene the last member votes forty minutes before the deadline, and faults take time. */
 const maxFaultsPerScene = 3;
@@ -31,18 +36,18 @@ type PlanOptions = {
 };
 
 /**
- * Plans `times` troubles, as one list per season. Each round plays every kind in a random order.
+ * Plans `times` disruptions, as one list per season. Each round plays every kind in a random order.
  * No season spans two rounds, because a bad day can happen to a season only once.
  */
-export const planTroubles = async (options: PlanOptions): Promise<PlannedTrouble[][]> => {
+export const planDisruptions = async (options: PlanOptions): Promise<PlannedDisruption[][]> => {
   const { times, seed, kinds } = options;
   const random = createSeededRandom(Math.abs(seed));
   const { times: sceneTimes } = await readScript();
   const round = kinds
     ? [...new Set(kinds)].map(getKind)
-    : [...troubleKinds, ...Array.from({ length: killsPerRound - 1 }, () => hostKilled)];
-  const seasonSize = Math.ceil(round.length / Math.ceil(round.length / maxTroublesPerSeason));
-  const seasons: PlannedTrouble[][] = [];
+    : [...disruptionKinds, ...Array.from({ length: killsPerRound - 1 }, () => hostKilled)];
+  const seasonSize = Math.ceil(round.length / Math.ceil(round.length / maxDisruptionsPerSeason));
+  const seasons: PlannedDisruption[][] = [];
   for (let remaining = times; remaining > 0; remaining -= round.length) {
     const shuffled = round
       .map((kind) => ({ kind, order: random() }))
@@ -56,11 +61,11 @@ export const planTroubles = async (options: PlanOptions): Promise<PlannedTrouble
 };
 
 const placeInScenes = (
-  kinds: readonly TroubleKind[],
+  kinds: readonly DisruptionKind[],
   sceneTimes: readonly string[],
   random: () => number,
-): PlannedTrouble[] => {
-  const fitting = ({ fitsScene = () => true }: TroubleKind) => sceneTimes.filter(fitsScene);
+): PlannedDisruption[] => {
+  const fitting = ({ fitsScene = () => true }: DisruptionKind) => sceneTimes.filter(fitsScene);
   const enclosed = kinds.filter(({ timing }) => timing === "around").flatMap(fitting);
   const faultScenes: string[] = [];
   const hasRoom = (at: string) =>

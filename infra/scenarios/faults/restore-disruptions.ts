@@ -13,10 +13,10 @@ import { draftDecision, signByMail } from "../demo/steps/sign.ts";
 import { startHost, type Host } from "../../local/host/host.ts";
 import { findOnDesk, listFiredAlarms } from "./naming.ts";
 import { only } from "./scenes.ts";
-import { ensure, type TroubleKind } from "./trouble.ts";
+import { ensure, type DisruptionKind } from "./disruption.ts";
 import { bystander, remindReviewer, requestPage } from "./user-actions.ts";
 
-/* Both troubles work on a copy beside the season's folder, so the season's checks stay the same. */
+/* Both disruptions work on a copy beside the season's folder, so the season's checks stay the same. */
 
 const dayMs = 86_400_000;
 
@@ -38,12 +38,12 @@ const findRestoreNotices = async (copy: Host): Promise<string[]> => [
 ];
 
 /** A trial restore runs for a day with waiting dossiers, a reminder and a sign-in request. */
-const trialRestore: TroubleKind = {
+const trialRestore: DisruptionKind = {
   service: "backup",
   what: "trial-restore",
   timing: "before",
   fitsScene: only("provinceReviews"),
-  play: async ({ troubled: { host } }) => {
+  play: async ({ disrupted: { host } }) => {
     const folder = await restoreCopy(host, "trial");
     const before = host.mailbox?.size() ?? 0;
     await using copy = await startCopy(folder);
@@ -83,14 +83,14 @@ const issueAnotherDecision = async (host: Host): Promise<void> => {
 };
 
 /** The tables go back to before the season. The next decision must not take its number. */
-const tablesRestored: TroubleKind = {
+const tablesRestored: DisruptionKind = {
   service: "backup",
   what: "tables-restored",
   timing: "last",
   prepare: async ({ host }) => {
     await makeBackup(host.folder, `${host.folder}-early-backup`, {});
   },
-  play: async ({ troubled: { host } }) => {
+  play: async ({ disrupted: { host } }) => {
     const folder = await restoreCopy(host, "rolled-back");
     await restoreBackup(`${host.folder}-early-backup`, folder, replaceArgument);
     // A restore does not turn time back.
@@ -114,4 +114,4 @@ const tablesRestored: TroubleKind = {
   },
 };
 
-export const restoreTroubles: readonly TroubleKind[] = [trialRestore, tablesRestored];
+export const restoreDisruptions: readonly DisruptionKind[] = [trialRestore, tablesRestored];

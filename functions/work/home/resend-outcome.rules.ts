@@ -4,4 +4,4 @@ import { routes } from "../../../schemas/routes/routes.ts";
 export const resendOutcomes = ["sent", "queued", "gone", "tooOften"] as const;
 export type ResendOutcome = (typeof resendOutcomes)[number];
 
-export const homeSaying = (outcome: ResendOutcome): string => `${routes.home()}?said=${outcome}`;
+export const homeNoticeUrl = (outcome: ResendOutcome): string => `${routes.home()}?said=${outcome}`;
