@@ -300,6 +300,11 @@ export const checkSignedCopy = /* @__PURE__ */ provide(
   "checkSignedCopy",
   () => async (copy) => (await import("./signature/check-signed-copy.ts")).checkSignedCopy(copy),
 );
+/** Provides the ZIP packer. */
+export const packFiles = /* @__PURE__ */ provide(
+  "packFiles",
+  () => async (entries) => (await import("./office/pack-zip.ts")).packFiles(entries),
+);
 /** Provides the `.docx` renderer. */
 export const makeDocument = /* @__PURE__ */ provide("makeDocument", () =>
   indexRendered(

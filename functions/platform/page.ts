@@ -46,6 +46,7 @@ type PageSpec =
   | {
       readonly name: string;
       readonly for: "link";
+      readonly files?: true;
       readonly run: Run<PageRequest & { readonly token: string }>;
     };
 
@@ -77,9 +78,10 @@ const middlewaresFor = (spec: PageSpec): RouteMiddleware[] => {
     return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
   if (spec.for === "link") {
     return [
-      parseRequest(),
+      parseRequest({ files: spec.files }),
       rejectCrossSitePost(),
       requireLinkToken(),
+      parseUpload(),
       verifyCsrfToken(linkTokenOf),
     ];
   }

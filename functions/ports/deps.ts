@@ -1,4 +1,4 @@
-import type { CertificatesDocument } from "../../schemas/documents/certificate-document.ts";
+import type { PrintedCertificates } from "../../schemas/documents/certificate-document.ts";
 import type { LetterDocument } from "../../schemas/documents/letter-document.ts";
 import type {
   DecisionDocument,
@@ -32,6 +32,7 @@ import type {
 } from "./decisions.ts";
 import type { StallStore, WaitingCountStore } from "./desk.ts";
 import type {
+  ArchivePacker,
   DocxRenderer,
   PdfRenderer,
   SpreadsheetReader,
@@ -72,7 +73,7 @@ export type Deps = {
   readonly dataFormat: DataFormatStore;
   readonly decisions: DecisionStore;
   readonly hasher: Hasher;
-  readonly drawCertificates: PdfRenderer<CertificatesDocument>;
+  readonly drawCertificates: PdfRenderer<PrintedCertificates>;
   readonly drawDecision: PdfRenderer<DecisionDocument>;
   readonly drawLetter: PdfRenderer<LetterDocument>;
   readonly drawCode: (url: string) => QrCodeShape;
@@ -102,6 +103,7 @@ export type Deps = {
   readonly probeVotingKeys: VotingKeyProbe;
   readonly opinionScans: OpinionScanStore;
   readonly passkeys: PasskeyStore;
+  readonly packFiles: ArchivePacker;
   readonly peopleLists: PeopleListStore;
   /** Sleeps for the given time. Used where the response time would otherwise leak information. */
   readonly pause: (milliseconds: number) => Promise<void>;

@@ -8,6 +8,11 @@ export type PdfRenderer<Content> = (content: Content) => Promise<Uint8Array>;
 /** Renders an `.xlsx` workbook. Text is never written as a formula. */
 export type WorkbookRenderer = (workbook: Workbook) => Promise<Uint8Array>;
 
+/** Packs files into a ZIP archive. A `/` in a name makes a folder. */
+export type ArchivePacker = (
+  files: readonly { readonly name: string; readonly bytes: Uint8Array }[],
+) => Promise<Uint8Array>;
+
 export type DocxRenderer = (document: WordDocument) => Promise<Uint8Array>;
 
 /** Tells the reader which table is wanted, so that it can choose the sheet or the CSV separator. */

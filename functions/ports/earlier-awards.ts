@@ -6,7 +6,10 @@ import type { SeatChangeContext } from "./seat-log.ts";
 export type EarlierAwardStore = {
   readonly find: (id: Id) => Promise<EarlierAward | undefined>;
   readonly listByOrganisation: (organisationId: string) => Promise<EarlierAward[]>;
-  /** Lists the entries of all organisations, oldest first, from an index that may lag. */
+  /**
+   * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that
+   * wait with one answer, it lists only the first.
+   */
   readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Promise<EarlierAward[]>;
   /**
    * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log

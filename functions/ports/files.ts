@@ -68,7 +68,9 @@ export type DossierFileStore = {
    * longer match the file's hash.
    */
   readonly createViewUrl: (
-    file: Pick<AcceptedFile, "key" | "versionId" | "sha256" | "mediaType" | "type" | "name">,
+    file: Pick<AcceptedFile, "key" | "versionId" | "sha256" | "mediaType" | "name"> & {
+      readonly type: AcceptedFile["type"] | "zip";
+    },
   ) => Promise<string>;
 };
 

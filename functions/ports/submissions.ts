@@ -1,31 +1,54 @@
 import type { DossierFile } from "../../schemas/files/dossier.ts";
-import type { Id, Instant } from "../../schemas/primitives.ts";
+import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
+import type { BundlePart } from "../../schemas/submissions/bundle-part.ts";
+import type { SubmissionAnswer } from "../../schemas/submissions/submission-answer.ts";
 import type { ProvinceSubmission } from "../../schemas/submissions/province-submission.ts";
 import type { CertificateClaims } from "../../schemas/submissions/submission-reference.ts";
 import type { UnsubmittedNomination } from "../../schemas/submissions/unsubmitted.ts";
 import type { Page } from "./paging.ts";
 
-/** Stores the provinces' submissions and the files uploaded for them. */
+/** Stores the alliances' submissions with their uploads, answers and bundles. */
 export type SubmissionStore = {
   readonly find: (id: Id) => Promise<ProvinceSubmission | undefined>;
   /** Lists an alliance's submissions, newest first, without the replaced ones. */
   readonly listByAlliance: (allianceId: string) => Promise<ProvinceSubmission[]>;
+  /** Lists an alliance's sent proposals and decisions for a year's awards, oldest first. */
+  readonly listSentForYear: (
+    allianceId: string,
+    year: number,
+  ) => Promise<{ submission: ProvinceSubmission; answers: SubmissionAnswer[] }[]>;
+  /** Lists the answers to an alliance that are dated within a period, both days included. */
+  readonly listAnswersByDate: (
+    allianceId: string,
+    from: LocalDate,
+    until: LocalDate,
+  ) => Promise<SubmissionAnswer[]>;
+  /** Lists a submission's answers in the order of their recording. */
+  readonly listAnswers: (id: Id) => Promise<SubmissionAnswer[]>;
+  readonly findAnswer: (id: Id, answerId: Id) => Promise<SubmissionAnswer | undefined>;
+  /** Marks an answer as `recorded`. */
+  readonly finishAnswer: (answer: SubmissionAnswer) => Promise<void>;
+  readonly listBundleParts: (id: Id) => Promise<BundlePart[]>;
+  readonly saveBundlePart: (id: Id, part: BundlePart) => Promise<void>;
   /** Lists every upload, including refused and removed ones, oldest first. */
   readonly listFiles: (id: Id) => Promise<DossierFile[]>;
   /**
-   * Saves a submission and any changed files. Saving it as `issuing` takes its number. Throws
+   * Saves a submission, changed files and a new answer. Saving it as `issuing` takes its number. Throws
    * `StaleWrite` if it changed since it was read, or if the number is taken.
    */
   readonly save: (
     submission: ProvinceSubmission,
     files?: readonly DossierFile[],
+    answer?: SubmissionAnswer,
   ) => Promise<ProvinceSubmission>;
   /** Whether the alliance has issued another submission with this number in the year of `date`. */
   readonly isNumberTaken: (
-    number: Pick<ProvinceSubmission, "allianceId" | "date" | "number"> & { readonly id?: string },
+    number: Pick<ProvinceSubmission, "allianceId" | "date" | "kind" | "number"> & {
+      readonly id?: string;
+    },
   ) => Promise<boolean>;
   /**
-   * Lists the nominations that an alliance has appraised and no submission lists, oldest first. A
+   * Lists the nominations that wait for a submission of an alliance, oldest first. A
    * page holds as many as one submission can. The list is eventually consistent.
    */
   readonly listUnsubmitted: (

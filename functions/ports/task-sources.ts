@@ -2,6 +2,7 @@ import type { Link } from "../../schemas/auth/link.ts";
 import type { ListedNomination, Nomination } from "../../schemas/nominations/nomination.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry/registry.ts";
+import type { AwaitedAnswer } from "../../schemas/submissions/submission-answer.ts";
 import type { StallStore } from "./desk.ts";
 import type { EarlierAwardStore } from "./earlier-awards.ts";
 import type { SeatChangeStore } from "./seat-changes.ts";
@@ -27,6 +28,8 @@ export type TaskSources = {
   readonly listAppraisedIds: (allianceId: string, limit: number) => Promise<Id[]>;
   /** Lists the oldest appraised nominations that lack their province's submission. */
   readonly listUnsubmittedIds: (allianceId: string, limit: number) => Promise<Id[]>;
+  /** Lists the latest proposals of an alliance that have unanswered entries. */
+  readonly listAwaitedAnswers: (allianceId: string) => Promise<AwaitedAnswer[]>;
   /** Finds a session without its lists of voters and nominees. */
   readonly findSessionHead: (id: Id) => Promise<SessionHead | undefined>;
   readonly listSilentVotes: () => Promise<SilentVote[]>;

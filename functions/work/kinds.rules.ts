@@ -10,7 +10,11 @@ import { draftingWork } from "../decisions/draft/drafting-work.rules.ts";
 import { awaitedSignatureWork, signatureWork } from "../decisions/sign/signature-work.rules.ts";
 import { factsWork } from "../nominations/assisted-writing/facts-work.rules.ts";
 import { confirmationWork } from "../nominations/head-confirmation/confirmation-work.rules.ts";
-import { submissionWork } from "../nominations/province-submission/submission-work.rules.ts";
+import {
+  answerWork,
+  dispatchWork,
+  submissionWork,
+} from "../nominations/province-submission/submission-work.rules.ts";
 import { questionWork } from "../nominations/questions/question-work.rules.ts";
 import { reviewWork } from "../nominations/review/review-work.rules.ts";
 import { scoreCheckWork } from "../nominations/scores/score-check-work.rules.ts";
@@ -43,6 +47,7 @@ const kinds: {
     draftWork,
     confirmationWork,
     submissionWork,
+    dispatchWork,
     voteOpeningWork,
     draftingWork,
     awaitedSignatureWork,
@@ -54,6 +59,7 @@ const kinds: {
   link: [tieWork, proposalWork, factsWork, scoreCheckWork, questionWork],
   join: [joinWork],
   earlierAward: [earlierAwardWork],
+  submission: [answerWork],
   pledge: [pledgeWork],
   season: [openSeasonWork],
   registry: [vacancyWork],

@@ -48,3 +48,8 @@ export const CertificatesDocument = z.object({
   holders: z.array(CertificateHolder).min(1),
 });
 export type CertificatesDocument = z.infer<typeof CertificatesDocument>;
+
+/** A province's certificates have no page that verifies them, and so no QR code. */
+export type PrintedCertificates = Omit<CertificatesDocument, "verifyUrl"> & {
+  readonly verifyUrl?: string;
+};

@@ -27,6 +27,11 @@ export const EarlierAward = z.object({
   /** The pages of the scan, and the latest uploads that the file check refused. */
   files: z.array(DossierFile),
   state: z.enum(["draft", "waiting", "confirmed", "refused", "withdrawn"]),
+  /**
+   * Set if it was recorded with a submission's answer. The entries of one answer are confirmed
+   * together, so only the first asks for a confirmation.
+   */
+  source: z.object({ submissionId: Id, answerId: Id, isFirst: z.boolean() }).optional(),
   entered: Act,
   sent: Act.optional(),
   answered: Act.optional(),

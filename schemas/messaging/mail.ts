@@ -34,6 +34,7 @@ export const MailKind = z.enum([
   "rejected",
   "not-chosen",
   "proposed",
+  "grantor-answered",
   "withdrawn",
   "lapsed",
   "reminder",

@@ -37,6 +37,9 @@ export const EventKind = z.enum([
   "stage-approved",
   /** The province issued a submission that lists the nomination. */
   "submission-issued",
+  /** The answer of a grantor who decides on paper was recorded. */
+  "granted",
+  "not-granted",
   "stage-escalated",
   "returned",
   "rejected",

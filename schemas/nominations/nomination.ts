@@ -24,7 +24,7 @@ import {
   NomineeKindSchema,
 } from "../catalogue-codes.ts";
 import { Merit } from "./merit.ts";
-import { SubmissionReference } from "../submissions/submission-reference.ts";
+import { GrantorAnswer, SubmissionReference } from "../submissions/submission-reference.ts";
 import { WaitHistory } from "../values/wait.ts";
 
 /** The unit or individual proposed for an award. `position` is an individual's job title. */
@@ -183,6 +183,8 @@ export const Nomination = z.object({
   objected: Instant.optional(),
   /** The province's submission that lists it. */
   provinceSubmission: SubmissionReference.optional(),
+  /** What a grantor who decides on paper answered. */
+  grantorAnswer: GrantorAnswer.optional(),
   clusterVotes: ClusterVotes.optional(),
   /** Set once its bloc has chosen it. `meetingId` is set if the bloc decided in a meeting. */
   blocResult: z

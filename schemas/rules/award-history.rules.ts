@@ -1,4 +1,4 @@
-import { getAward, isAwardCode } from "../catalogue/awards.ts";
+import { getAward, isAwardCode, isNationalAward } from "../catalogue/awards.ts";
 import { fairnessRules } from "../catalogue/reports/fairness-rules.ts";
 import type { Nomination } from "../nominations/nomination.ts";
 import type { Organisation, OrganisationKind, PastAward } from "../registry/registry.ts";
@@ -61,7 +61,7 @@ const isFirstTime = (history: readonly PastAward[], year: number): boolean =>
     (award) =>
       award.revokedBy === undefined &&
       // An entered award may be from another body.
-      (award.entry === undefined || isAwardCode(award.award)) &&
+      (award.entry === undefined || (isAwardCode(award.award) && isNationalAward(award.award))) &&
       award.year < year &&
       award.year >= year - fairnessRules.firstTimeYears,
   );

@@ -48,10 +48,12 @@ export const hashNominationRecords = (
   const parsed = Nomination.parse(nomination);
   const digests = new Map<string, Digest>();
   if (parsed.amended) digests.set(amendmentHashKey, digestWithout(parsed.amended, [], sha256));
+  if (parsed.grantorAnswer)
+    digests.set("answer of the grantor", digestWithout(parsed.grantorAnswer, [], sha256));
   if (parsed.state === "closed")
     digests.set(
       "nomination as it ended",
-      digestWithout(parsed, [...bookkeepingFields, "amended"], sha256),
+      digestWithout(parsed, [...bookkeepingFields, "amended", "grantorAnswer"], sha256),
     );
   else
     digests.set(

@@ -1,6 +1,8 @@
 import * as z from "zod";
+import { AwardCodeSchema } from "../catalogue-codes.ts";
 import { FileType } from "../files/dossier.ts";
 import { Actor } from "../nominations/event.ts";
+import { Nominee } from "../nominations/nomination.ts";
 import {
   Digest,
   Id,
@@ -11,7 +13,7 @@ import {
   PositiveInt,
   Slug,
 } from "../primitives.ts";
-import { CertificateClaims } from "./submission-reference.ts";
+import { CertificateClaims, SubmissionKind } from "./submission-reference.ts";
 
 /** Keeps the record below DynamoDB's item size. Further dossiers go into a supplement. */
 export const maxSubmissionEntries = 400;
@@ -27,8 +29,31 @@ export const SubmissionFile = z.object({
 });
 export type SubmissionFile = z.infer<typeof SubmissionFile>;
 
+/** A legal condition that the records do not show to be met. It never prevents sending. */
+export const LegalWarning = z.enum([
+  "not-bloc-leader",
+  "no-leading-flag",
+  "no-previous-award",
+  "too-soon",
+  "too-young",
+]);
+export type LegalWarning = z.infer<typeof LegalWarning>;
+
+const SubmissionEntry = z.object({
+  /** Absent for a row of a typed or uploaded list, which has no dossier. */
+  nominationId: Id.optional(),
+  name: NonEmptyString,
+  /** The version that was current when the list was drawn. */
+  dossierVersion: PositiveInt.optional(),
+  /** The proposed award. This and `nominee` are set if the submission has a `kind`. */
+  award: AwardCodeSchema.optional(),
+  nominee: Nominee.pick({ kind: true, organisationId: true, namesake: true }).optional(),
+  warnings: z.array(LegalWarning).optional(),
+});
+export type SubmissionEntry = z.infer<typeof SubmissionEntry>;
+
 /**
- * A provincial alliance's submission (`tờ trình`) of the dossiers that it appraised in one season.
+ * A paper that an alliance draws for nominees of one season, signs outside the system and uploads.
  * It is `issuing` while it is being recorded on its nominations, and `replaced` if it was drawn
  * again before it was issued.
  */
@@ -36,19 +61,31 @@ export const ProvinceSubmission = z.object({
   id: Id,
   allianceId: Slug,
   seasonId: Slug,
+  /**
+   * A `proposal` goes to a grantor who answers on paper. A `decision` grants the alliance's own award.
+   * Without a kind it is a province's submission (`tờ trình`) to the national Alliance.
+   */
+  kind: SubmissionKind.optional(),
+  /** The year of its awards. Set if it has a `kind`. */
+  year: z.int().optional(),
+  /** Set for a proposal. */
+  addressee: NonEmptyString.optional(),
   issuer: NonEmptyString,
   /** From the alliance's own register of outgoing documents. */
   number: PositiveInt,
   date: LocalDate,
   signer: z.object({ name: NonEmptyString, signsAs: z.enum(["own", "deputy", "acting"]) }),
-  /** The listed dossiers, each in the version that was current when the list was drawn. */
-  entries: z
-    .array(z.object({ nominationId: Id, name: NonEmptyString, dossierVersion: PositiveInt }))
-    .min(1),
+  entries: z.array(SubmissionEntry).min(1),
+  /** How many entries have an answer. No hash covers it. */
+  answeredEntries: NonNegativeInt.optional(),
   /** The digest of the document's content, which recognises a repeated request to draw it. */
   contentHash: Digest,
   /** The unsigned PDF. */
   drawn: SubmissionFile,
+  /** A decision's unsigned certificates. */
+  certificateSheets: SubmissionFile.optional(),
+  /** The lines of a typed or uploaded list, from which it can be drawn again. */
+  listSource: SubmissionFile.pick({ key: true, versionId: true }).optional(),
   state: z.enum(["drawn", "issuing", "issued", "replaced"]),
   issue: z
     .object({
@@ -66,3 +103,7 @@ export const ProvinceSubmission = z.object({
   version: NonNegativeInt,
 });
 export type ProvinceSubmission = z.infer<typeof ProvinceSubmission>;
+
+/** Whether a sent proposal has entries that no answer names. */
+export const awaitsAnswer = ({ kind, state, entries, answeredEntries = 0 }: ProvinceSubmission) =>
+  kind === "proposal" && state === "issued" && answeredEntries < entries.length;

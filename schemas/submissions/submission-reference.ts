@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { AwardCodeSchema } from "../catalogue-codes.ts";
 import {
   Digest,
   Id,
@@ -7,6 +8,9 @@ import {
   NonNegativeInt,
   PositiveInt,
 } from "../primitives.ts";
+
+export const SubmissionKind = z.enum(["proposal", "decision"]);
+export type SubmissionKind = z.infer<typeof SubmissionKind>;
 
 /** How other documents cite a province's submission. `number` is as printed: `07/TTr-LMHTX`. */
 export const SubmissionCitation = z.object({
@@ -28,6 +32,8 @@ export type CertificateClaims = z.infer<typeof CertificateClaims>;
 /** A copy of an issued submission's facts on each listed nomination, so that pages need no read. */
 export const SubmissionReference = SubmissionCitation.extend({
   id: Id,
+  kind: SubmissionKind.optional(),
+  addressee: NonEmptyString.optional(),
   /** The digest of the issued record, which ties it to the nomination's audit chain. */
   hash: Digest,
   /** Empty for a scan of a submission that was signed by hand. */
@@ -36,3 +42,7 @@ export const SubmissionReference = SubmissionCitation.extend({
   minutesFiles: NonNegativeInt,
 });
 export type SubmissionReference = z.infer<typeof SubmissionReference>;
+
+/** A grantor's answer to one nomination. Without `award` it is a refusal. */
+export const GrantorAnswer = SubmissionCitation.extend({ award: AwardCodeSchema.optional() });
+export type GrantorAnswer = z.infer<typeof GrantorAnswer>;

@@ -1,21 +1,33 @@
 import type * as z from "zod";
 import { Nomination } from "../nominations/nomination.ts";
+import { awaitsDispatch } from "../rules/provincial.rules.ts";
 
 type Progress = Pick<Nomination, "current" | "provinceSubmission" | "route" | "state">;
 
 /**
- * Whether a province has appraised an open nomination and not yet submitted it. An alliance's own
- * dossier and a national unit's have no provincial appraisal, and bring their own submission.
+ * Whether a province has appraised an open nomination for a national award and not yet submitted it.
+ * An alliance's own dossier and a national unit's have no provincial appraisal, and bring their own
+ * submission.
  */
 export const lacksSubmission = ({ route, current, state, provinceSubmission }: Progress): boolean =>
   provinceSubmission === undefined &&
   state === "in-stage" &&
+  route.at(-1)?.name !== "dispatch" &&
   route.slice(0, current).some(({ name }) => name === "province-review");
+
+/** Whether a new submission may list a nomination. A hold keeps it from going to another grantor. */
+export const canBeSubmitted = (nomination: Progress & Pick<Nomination, "frozen" | "objected">) =>
+  lacksSubmission(nomination) ||
+  (awaitsDispatch(nomination) &&
+    nomination.provinceSubmission === undefined &&
+    nomination.frozen === undefined &&
+    nomination.objected === undefined);
 
 export const UnsubmittedNomination = Nomination.pick({
   id: true,
   seasonId: true,
   award: true,
+  blocResult: true,
   nominee: true,
   merit: true,
   dossierVersion: true,

@@ -18,6 +18,7 @@ import type {
 import type { SeatProposal } from "../registry/seat-change.ts";
 import type { Session, SessionSummary } from "../votes/session.ts";
 import type { StageRecord, Stall } from "../nominations/stage.ts";
+import type { AwaitedAnswer } from "../submissions/submission-answer.ts";
 import type { Party } from "./obligation.ts";
 import type { SilentVote } from "../runtime/operation.ts";
 
@@ -95,6 +96,7 @@ export type WorkRecords = {
     readonly unit: Organisation;
     readonly allianceId: string | undefined;
   };
+  readonly submission: AwaitedAnswer;
   /** `seat` signs for the unit. */
   readonly pledge: {
     readonly year: CampaignYear;

@@ -5,7 +5,7 @@ import {
 } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
-import type { AwardCode } from "../../schemas/catalogue/awards.ts";
+import { type AwardCode, isNationalAward } from "../../schemas/catalogue/awards.ts";
 import type { Host } from "../../infra/local/host/host.ts";
 
 /** The nominee: a demo organisation, or a person in it. */
@@ -28,7 +28,12 @@ export type TestNomination = {
 const buildProposal = ({ nominee = "htx-nam-yang", person, ...options }: NominationOptions) => {
   const { season = "dot-xuat-2022", award = "MERIT_CHAIR", position = "Giám đốc" } = options;
   const facts = readDemoNominees().find(({ id }) => id === nominee)!;
-  const proposal = buildNominationInput(facts, season, award, readSampleDossier(nominee, award));
+  const proposal = buildNominationInput(
+    facts,
+    season,
+    award,
+    readSampleDossier(nominee, isNationalAward(award) ? award : "MERIT_CHAIR"),
+  );
   return person === undefined
     ? proposal
     : { ...proposal, name: person, person: { name: person, position } };

@@ -119,7 +119,7 @@ it("hides a submission from another province, a cooperative and the desk", async
     (await (await signedInBrowser(season.url, email)).open(path)).status;
   expect(await statusFor(demoUsers.reviewerIn["Kon Tum"])).toBe(404);
   expect(await statusFor(first.officer)).toBe(403);
-  expect(await statusFor(demoUsers.desk)).toBe(403);
+  expect(await statusFor(demoUsers.desk)).toBe(404);
 });
 
 it("refuses a missing, unsigned or unverified document at its field, and keeps the input", async () => {

@@ -4,6 +4,9 @@ import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
 import {
   drawSubmission,
   issueSubmissionByMail,
+  packBundle,
+  recordAnswer,
+  sendAsScan,
   sendSubmission,
   uploadForSubmission,
 } from "../../infra/scenarios/demo/steps/submission.ts";
@@ -12,6 +15,8 @@ import { createSubmittedNomination } from "../journeys/create-nomination.ts";
 import type { SeasonHost } from "../journeys/season-host.ts";
 import { aSealPicture } from "../support/a-picture.ts";
 import { signAsProvince } from "../support/a-submission.ts";
+import { createProvincialNomination, loadProvincialSeason } from "../journeys/provincial-season.ts";
+import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
 import { accepted, submit } from "./cases.ts";
 
 const { desk } = demoUsers;
@@ -48,6 +53,22 @@ export const paperworkCases: Readonly<Record<string, (host: SeasonHost) => Promi
       bytes: await signAsProvince(await browser.download(findLink(drawn, "?file=drawn"))),
     });
     accepted(await sendSubmission(browser, signed, "digital"));
+  },
+
+  "propose a provincial award, pack its bundles and record the answer": async (host) => {
+    const { url } = host;
+    await loadProvincialSeason(host);
+    const browser = await signedInBrowser(url, reviewer);
+    for (const [index, person] of ["Siu Ba", "Siu Bốn"].entries()) {
+      const { id } = await createProvincialNomination(host, { person });
+      const reviews = await waitForEmailedLink(url, reviewer, "review", "");
+      const listPath = `${index === 0 ? "" : reviews}/submissions`;
+      const input = { number: `2${index}`, signer: "Lê An", dossiers: 1 };
+      const sent = await sendAsScan(browser, await drawSubmission(browser, listPath, input));
+      await packBundle(browser, sent);
+      const date = /\d\d\/\d\d\/\d{4}/u.exec(sent.title)?.[0] ?? "";
+      accepted(await recordAnswer(browser, sent, { number: "614/QĐ-UBND", date, granted: id }));
+    }
   },
 
   "enter an earlier award with its scan, and confirm it": async (host) => {

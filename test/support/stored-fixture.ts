@@ -24,6 +24,7 @@ import { dynamoRegistrySheets } from "../../functions/adapters/dynamodb/registry
 import { dynamoSeatChanges } from "../../functions/adapters/dynamodb/seats/dynamo-seat-changes.ts";
 import { createRegistryImporter } from "../../functions/adapters/dynamodb/registry/load-registry-file.ts";
 import { dynamoSeating } from "../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
+import { dynamoSubmissions } from "../../functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWaitingCounts } from "../../functions/adapters/dynamodb/desk/dynamo-waiting-counts.ts";
 import { dynamoTaskSources } from "../../functions/adapters/dynamodb/desk/dynamo-task-sources.ts";
@@ -181,6 +182,7 @@ export const realStores = (clock: Clock) => {
     registrySheets: dynamoRegistrySheets(table, clock),
     reportSums: dynamoReportSums(table),
     seatChanges: dynamoSeatChanges(table),
+    submissions: dynamoSubmissions(table),
     stalls: dynamoStalls(table),
     taskSources: dynamoTaskSources(table, clock),
     waitingCounts: dynamoWaitingCounts(table),

@@ -1,8 +1,5 @@
 import { type Nomination, ReportedNomination } from "../../../schemas/nominations/nomination.ts";
-import {
-  lacksSubmission,
-  UnsubmittedNomination,
-} from "../../../schemas/submissions/unsubmitted.ts";
+import { canBeSubmitted, UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { indexPartitions, keys } from "./keys.ts";
 import { buildNameIndexKeys } from "./nominations/name-index.ts";
@@ -18,11 +15,11 @@ export const buildNomineeNameKeys = (entry: ReportedNomination) =>
     : {};
 
 /**
- * Returns what a report row holds while its nomination awaits the province's submission. The
+ * Returns what a report row holds while its nomination awaits a submission. The
  * nomination's own item has no index left for that list.
  */
 export const buildUnsubmittedFields = (nomination: Nomination) =>
-  lacksSubmission(nomination) && {
+  canBeSubmitted(nomination) && {
     placePK: indexPartitions.placeOfUnsubmitted(nomination.allianceId),
     placeSK: `${nomination.createdAt}#${nomination.id}`,
     ...UnsubmittedNomination.parse(nomination),

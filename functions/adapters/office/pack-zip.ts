@@ -1,4 +1,4 @@
-import { Zip, ZipDeflate } from "fflate";
+import { Zip, ZipDeflate, zipSync } from "fflate";
 
 /**
  * A file to add to an archive. Its text comes in chunks, so that a large file is never fully in
@@ -28,4 +28,13 @@ export const packZip = (parts: readonly ZipPart[]): Promise<Uint8Array> =>
       file.push(new Uint8Array(), true);
     }
     archive.end();
+  });
+
+/** Stores files in a ZIP archive uncompressed, because PDFs and photos are compressed already. */
+export const packFiles = (
+  files: readonly { readonly name: string; readonly bytes: Uint8Array }[],
+): Uint8Array =>
+  zipSync(Object.fromEntries(files.map(({ name, bytes }) => [name, bytes])), {
+    level: 0,
+    mtime: modifiedAt,
   });

@@ -1,6 +1,6 @@
 import type {
   CertificateHolder,
-  CertificatesDocument,
+  PrintedCertificates,
 } from "../../../schemas/documents/certificate-document.ts";
 import {
   certificateColours,
@@ -33,7 +33,7 @@ const [top, bottom] = [certificateTextInset, landscape.height - certificateTextI
 /**
  * Renders a decision's certificates as a PDF, one page per awardee. The output is deterministic.
  */
-export const drawCertificates = async (content: CertificatesDocument): Promise<Uint8Array> => {
+export const drawCertificates = async (content: PrintedCertificates): Promise<Uint8Array> => {
   const document = await createPdfBuilder({
     title: content.words.title,
     subject: content.merit,
@@ -54,7 +54,7 @@ export const drawCertificates = async (content: CertificatesDocument): Promise<U
 
 const drawTexts = (
   pen: Pen,
-  content: CertificatesDocument,
+  content: PrintedCertificates,
   holder: CertificateHolder,
   document: PdfBuilder,
 ) => {
@@ -87,7 +87,7 @@ const line = (text: string, box: HorizontalSpan) =>
   layoutText([{ text, style: "regular", size: 12 }], box, { leading: 1.25 });
 
 /** Lays out the decision's number and date, at the lower left. */
-const layoutDecisionNumber = (content: CertificatesDocument, box: HorizontalSpan): LayoutBlock => {
+const layoutDecisionNumber = (content: PrintedCertificates, box: HorizontalSpan): LayoutBlock => {
   const { words: messages, number, code, date } = content;
   return stackBlocks([
     ...line(`${messages.decision} ${formatDocumentNumber(number)}/${code}`, box),
@@ -100,18 +100,18 @@ const rollHeight = 12 * 1.25 + 3 * mm;
 
 /** Lays out the awardee's number in the roll of honour, below the decision's number and date. */
 const layoutRollNumber = (
-  { words: messages }: Pick<CertificatesDocument, "words">,
+  { words: messages }: Pick<PrintedCertificates, "words">,
   { rollNumber }: CertificateHolder,
   box: HorizontalSpan,
 ): LayoutBlock => stackBlocks(line(`${messages.roll} ${rollNumber}`, box));
 
 /** Lays out the QR code for verifying the decision. */
-const layoutQrCode = ({ verifyUrl }: CertificatesDocument, box: HorizontalSpan): LayoutBlock =>
+const layoutQrCode = ({ verifyUrl }: PrintedCertificates, box: HorizontalSpan): LayoutBlock =>
   stackBlocks(layoutVerificationBlock({ verifyUrl }, box));
 
 /** Lays out the place, date, title, signature and seal area, and name, at the lower right. */
 const layoutSignature = (
-  content: CertificatesDocument,
+  content: PrintedCertificates,
   document: PdfBuilder,
   box: HorizontalSpan,
 ): LayoutBlock[] => [
@@ -135,7 +135,7 @@ const withoutSignatureField = (block: LayoutBlock): LayoutBlock => ({
   },
 });
 
-type Text = Pick<CertificatesDocument, "authority" | "act" | "award" | "inscription" | "merit">;
+type Text = Pick<PrintedCertificates, "authority" | "act" | "award" | "inscription" | "merit">;
 
 /** Lays out the state name, motto and awarding authority at the top. */
 const layoutHeading = (

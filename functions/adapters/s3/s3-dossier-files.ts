@@ -128,7 +128,7 @@ export const s3DossierFiles = (
           VersionId: file.versionId,
           ResponseContentType: file.mediaType,
           ResponseContentDisposition: contentDisposition(
-            file.type === "docx" || file.type === "heic" ? "attachment" : "inline",
+            ["docx", "heic", "zip"].includes(file.type) ? "attachment" : "inline",
             fileNameForType(file.name, file.type),
           ),
         }),

@@ -1,9 +1,8 @@
-import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { signingBodies } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -12,7 +11,11 @@ import {
   formatDecisionNumber,
   yearOf,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { normalisePersonName, stripTitles } from "../../../schemas/values/normalise-text.ts";
+import {
+  addressHolder,
+  certificateHeadline,
+  certificateMessages,
+} from "../../nominations/letters/certificate.rules.ts";
 import { currentAwardeeLines } from "./awardee-lines.rules.ts";
 import { signatureBlock } from "../signer/signer.rules.ts";
 import { decisionWording } from "./wording.rules.ts";
@@ -75,53 +78,6 @@ export const buildCertificatesDocument = (
     holders,
   };
 };
-
-/**
- * Puts "Ông" or "Bà" before a person's name. If the nominator chose neither, the middle names "Văn"
- * and "Thị" decide; any other name gets both, as on a preprinted certificate.
- */
-export function addressHolder(
-  name: string,
-  nominee: Pick<Nominee, "kind" | "salutation"> | undefined,
-): string {
-  const isAddressed = /^(?:ông|bà)[ :/]/iu.test(name) && stripTitles(name) !== name;
-  if (nominee?.kind !== "individual" || isAddressed) return name;
-  const middleNames = normalisePersonName(name).split(" ").slice(1, -1);
-  const inferred = middleNames.includes("thị")
-    ? "Bà"
-    : middleNames[0] === "văn"
-      ? "Ông"
-      : "Ông (Bà)";
-  return `${nominee.salutation ?? inferred} ${name}`;
-}
-
-/**
- * Returns the headline wording of an award's certificate, following the templates of Nghị định
- * 98/2023/NĐ-CP (before 2024: Nghị định 85/2014/NĐ-CP).
- */
-export const certificateHeadline = (
-  award: AwardCode,
-  name: string = getAward(award).name.vi,
-): Pick<CertificatesDocument, "act" | "award" | "inscription"> => {
-  const { conferred } = getAward(award);
-  if (conferred === "title") {
-    return { act: "TẶNG DANH HIỆU", award: name.toLocaleUpperCase("vi") };
-  }
-  const { as, inscription } = conferred;
-  return {
-    act: "TẶNG",
-    award: as.toLocaleUpperCase("vi"),
-    ...(inscription !== undefined && { inscription }),
-  };
-};
-
-/** Fixed text of a certificate. Always Vietnamese, regardless of the page language. */
-export const certificateMessages = {
-  title: (award: string, number: string) => `${award} theo Quyết định số ${number}`,
-  decision: "Quyết định số",
-  roll: "Số vào sổ vàng:",
-  sample: "BẢN MẪU: con dấu và chữ ký trên bản in này là mẫu, không có giá trị pháp lý.",
-} as const;
 
 /**
  * Formats an awardee's entry in the roll of honour, such as `05.02/2023`: decision number, list

@@ -3,7 +3,7 @@ import type {
   NumberInYear,
   ProducedDocument,
 } from "../../../schemas/documents/produced-document.ts";
-import { certificateHeadline } from "../document/certificates-document.rules.ts";
+import { certificateHeadline } from "../../nominations/letters/certificate.rules.ts";
 import { listSignedAwards } from "../archive/signed-awards.rules.ts";
 import type { SignedDocument } from "../archive/signed-record.rules.ts";
 

@@ -13,7 +13,10 @@ import type { CertificateClaims } from "../../../schemas/submissions/submission-
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { submissionFileName, type SubmissionPart } from "../dossier/province-submission.rules.ts";
 import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
-import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
+import {
+  formatSubmissionName,
+  submissionFactMessages,
+} from "../dossier/submission-facts.messages.ts";
 import { reportMessages } from "../letters/report.messages.ts";
 
 /** Renders the reasons for which a part of a dossier was returned; nothing if there are none. */
@@ -150,12 +153,14 @@ export const ProvinceSubmissionFiles = ({
         {count > 1 ? `${name} (${index + 1}/${count})` : name}
       </a>
     ));
-  const name = messages.name(submission.number, formatShortDate(submission.date));
+  const name = formatSubmissionName(submission, language);
   return (
     <FileList>
       <li class="file">
         <div class="file-what">
-          <span class="slot">{messages.of(submission.issuer)}</span>
+          <span class="slot">
+            {messages[submission.kind === "decision" ? "decisionOf" : "of"](submission.issuer)}
+          </span>
           {links("signed", submission.signedFiles, name)}
           {links("minutes", submission.minutesFiles, messages.minutes)}
         </div>

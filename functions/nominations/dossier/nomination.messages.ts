@@ -2,6 +2,7 @@ import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { formatProposalOutcome } from "./submission-facts.messages.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Messages for a nomination's page: its status, its holder and the next step. */
@@ -241,12 +242,16 @@ export const amendmentMessages = defineMessages({
 
 /** Formats a closed nomination's outcome, taking a later revocation into account. */
 export const formatCurrentEnding = (
-  { ending = "lapsed", amended }: Pick<ListedNomination, "amended" | "ending">,
+  {
+    ending = "lapsed",
+    amended,
+    ...proposal
+  }: Pick<ListedNomination, "amended" | "ending" | "grantorAnswer" | "provinceSubmission">,
   language: Language,
 ): string =>
   amended?.act === "revoke"
     ? amendmentMessages[language].revokedAward
-    : nominationMessages[language].ended[ending];
+    : (formatProposalOutcome(proposal, language) ?? nominationMessages[language].ended[ending]);
 
 /**
  * Formats the reference to the later decision that amended an award; undefined if there is none.

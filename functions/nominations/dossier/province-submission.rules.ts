@@ -1,4 +1,9 @@
-import { submissionLetterTemplates } from "../../../schemas/catalogue/documents/letter-templates.ts";
+import { type AwardCode, getAward, isNationalAward } from "../../../schemas/catalogue/awards.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import {
+  provincialDecisionCode,
+  submissionLetterTemplates,
+} from "../../../schemas/catalogue/documents/letter-templates.ts";
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import {
@@ -12,41 +17,60 @@ import type {
 import { digestWithout } from "../../../schemas/values/audit-chain.ts";
 import { currentFiles } from "../files/file-order.rules.ts";
 
-/** The code after a submission's number. */
-export const submissionCode = submissionLetterTemplates["provincial-alliance"].code;
+type Numbered = Pick<ProvinceSubmission, "kind" | "number"> & { readonly allianceId?: string };
+
+/** Returns the code that is printed after a submission's number. */
+export function getSubmissionCode({ kind, allianceId }: Omit<Numbered, "number">): string {
+  if (kind === "decision") return provincialDecisionCode;
+  const issuer = allianceId === nationalAllianceId ? "national-alliance" : "provincial-alliance";
+  return submissionLetterTemplates[issuer].code;
+}
 
 /** Formats a submission's number as printed: `07/TTr-LMHTX`. */
-export const formatSubmissionNumber = (number: number): string =>
-  `${String(number).padStart(2, "0")}/${submissionCode}`;
+export const formatSubmissionNumber = (submission: Numbered): string =>
+  `${String(submission.number).padStart(2, "0")}/${getSubmissionCode(submission)}`;
 
 /** Returns the facts by which other documents cite a submission. */
-export const citeSubmission = ({
-  number,
-  date,
-  issuer,
-}: Pick<ProvinceSubmission, "date" | "issuer" | "number">): SubmissionCitation => ({
-  number: formatSubmissionNumber(number),
-  date,
-  issuer,
+export const citeSubmission = (submission: ProvinceSubmission): SubmissionCitation => ({
+  number: formatSubmissionNumber(submission),
+  date: submission.date,
+  issuer: submission.issuer,
 });
 
-/** The slots that hold a submission's uploads. */
-export const submissionSlots = { signed: "submission-letter", minutes: "minutes" } as const;
-export type SubmissionPart = keyof typeof submissionSlots;
+/** Returns the kind of paper that lists an award's nominees. */
+export function getSubmissionKind(award: AwardCode): ProvinceSubmission["kind"] {
+  if (isNationalAward(award)) return undefined;
+  return getAward(award).grantor === "provincial-alliance" ? "decision" : "proposal";
+}
 
-/** Returns the accepted uploads of the signed document or the minutes, in page order. */
-export const uploadsOfPart = (files: readonly DossierFile[], part: SubmissionPart) =>
+/** The slots that hold a submission's uploads. */
+export const submissionSlots = {
+  signed: "submission-letter",
+  minutes: "minutes",
+  answer: "evidence",
+} as const;
+export type UploadPart = keyof typeof submissionSlots;
+/** The uploads that are pinned when a submission is sent. */
+export type SubmissionPart = Exclude<UploadPart, "answer">;
+
+/** Returns the accepted uploads of one part, in page order. */
+export const uploadsOfPart = (files: readonly DossierFile[], part: UploadPart) =>
   currentFiles(files).filter(({ slot }) => slot === submissionSlots[part]);
 
 /** Pins uploads for the issued record. */
 export const pinUploads = (files: readonly DossierFile[], part: SubmissionPart): SubmissionFile[] =>
   uploadsOfPart(files, part).map((file) => SubmissionFile.parse(file));
 
-/** Hashes a submission without the fields that change while it is recorded on its nominations. */
+/** Hashes a submission without the fields that change after it is sent. */
 export const hashSubmission = (
   submission: ProvinceSubmission,
   sha256: (text: string) => string,
-): string => digestWithout(ProvinceSubmission.parse(submission), ["state", "version"], sha256);
+): string =>
+  digestWithout(
+    ProvinceSubmission.parse(submission),
+    ["answeredEntries", "state", "version"],
+    sha256,
+  );
 
 /** Builds the reference that the listed nominations store; undefined before the issue. */
 export const buildSubmissionReference = (
@@ -56,6 +80,8 @@ export const buildSubmissionReference = (
   submission.issue && {
     ...citeSubmission(submission),
     id: submission.id,
+    ...(submission.kind && { kind: submission.kind }),
+    ...(submission.addressee !== undefined && { addressee: submission.addressee }),
     hash: hashSubmission(submission, sha256),
     certificates: submission.issue.certificates,
     signedFiles: submission.issue.signed.length,

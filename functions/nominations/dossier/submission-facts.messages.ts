@@ -1,3 +1,11 @@
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import type {
+  GrantorAnswer,
+  SubmissionReference,
+} from "../../../schemas/submissions/submission-reference.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** What other pages say about a province's submission. */
@@ -9,8 +17,18 @@ export const submissionFactMessages = defineMessages({
     open: "Lập và gửi tờ trình",
     of: (issuer: string) => `Tờ trình của ${issuer}`,
     name: (number: string, date: string) => `Tờ trình số ${number} ngày ${date}`,
-    minutes: "Biên bản họp Hội đồng của Liên minh HTX tỉnh",
-    scan: "Bản quét, do Liên minh HTX tỉnh gửi. Hệ thống không kiểm tra được chữ ký tay và con dấu; xin mở tệp để xem.",
+    decisionOf: (issuer: string) => `Quyết định của ${issuer}`,
+    decisionName: (number: string, date: string) => `Quyết định số ${number} ngày ${date}`,
+    proposedTo: (addressee: string) => `Đã trình ${addressee}`,
+    granted: (award: string) => `Được tặng ${award}`,
+    notGranted: "Không được khen thưởng trong đợt này",
+    grantedNext:
+      "Xin chúc mừng! Khen thưởng đã được ghi vào lịch sử của đơn vị, và được tính khi xét điều kiện sau khi người thứ hai xác nhận.",
+    notGrantedNext: "Hồ sơ vẫn được lưu; đợt sau có thể đề nghị lại.",
+    answer: (number: string, date: string, issuer: string) =>
+      `Văn bản số ${number} ngày ${date} của ${issuer}`,
+    minutes: "Biên bản họp Hội đồng của Liên minh",
+    scan: "Bản quét, do Liên minh gửi. Hệ thống không kiểm tra được chữ ký tay và con dấu; xin mở tệp để xem.",
     verified:
       "Bản ký số. Hệ thống đã kiểm tra: đúng văn bản đã soạn, không bị sửa sau khi ký, chứng thư số còn thời hạn khi gửi.",
     certificate: (name: string, until: string) =>
@@ -33,8 +51,17 @@ export const submissionFactMessages = defineMessages({
     open: "Prepare and send the submission",
     of: (issuer) => `Submission of ${issuer}`,
     name: (number, date) => `Submission ${number} of ${date}`,
-    minutes: "Minutes of the provincial council",
-    scan: "A scan sent by the province. A handwritten signature and a seal cannot be checked automatically; open the file to see them.",
+    decisionOf: (issuer) => `Decision of ${issuer}`,
+    decisionName: (number, date) => `Decision ${number} of ${date}`,
+    proposedTo: (addressee) => `Submitted to ${addressee}`,
+    granted: (award) => `Granted: ${award}`,
+    notGranted: "Not granted this time",
+    grantedNext:
+      "Congratulations! The award is in the unit’s history, and counts for eligibility once a second person has confirmed it.",
+    notGrantedNext: "The dossier is kept; you may nominate again next season.",
+    answer: (number, date, issuer) => `Document ${number} of ${date}, by ${issuer}`,
+    minutes: "Minutes of the alliance’s council",
+    scan: "A scan sent by the alliance. A handwritten signature and a seal cannot be checked automatically; open the file to see them.",
     verified:
       "Signed digitally. Checked: it is the drawn document, it was not changed after signing, and the certificate was within its validity period when it was sent.",
     certificate: (name, until) => `The certificate names “${name}” and is valid until ${until}.`,
@@ -50,3 +77,28 @@ export const submissionFactMessages = defineMessages({
       `No submission lists these nominees: ${names}. Their dossiers go on; a decision cites only the submissions that exist when it is signed.`,
   },
 });
+
+/** Names a submission or a province's decision by its printed number and its date. */
+export const formatSubmissionName = (
+  { kind, number, date }: Pick<SubmissionReference, "date" | "kind" | "number">,
+  language: Language,
+): string =>
+  submissionFactMessages[language][kind === "decision" ? "decisionName" : "name"](
+    number,
+    formatShortDate(date),
+  );
+
+export const formatAnswerCitation = ({ number, date, issuer }: GrantorAnswer, language: Language) =>
+  submissionFactMessages[language].answer(number, formatShortDate(date), issuer);
+
+/** Says to whom a nomination was proposed, or what they answered. Undefined for a national award. */
+export function formatProposalOutcome(
+  nomination: Pick<ListedNomination, "grantorAnswer" | "provinceSubmission">,
+  language: Language,
+): string | undefined {
+  const messages = submissionFactMessages[language];
+  const { grantorAnswer, provinceSubmission: { addressee } = {} } = nomination;
+  if (!grantorAnswer) return addressee === undefined ? undefined : messages.proposedTo(addressee);
+  const { award } = grantorAnswer;
+  return award ? messages.granted(getAward(award).name[language]) : messages.notGranted;
+}

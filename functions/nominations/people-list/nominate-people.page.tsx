@@ -164,15 +164,12 @@ const NominationTable = ({ pageContext: { language }, created }: CreatedProps) =
         { key: "position", title: fields.position },
         { key: "state", title: messages.state },
       ]}
-      rows={created.map(({ id, nominee, state, ending, amended }) => ({
+      rows={created.map(({ id, nominee, state, ...outcome }) => ({
         name: <a href={routes.nomination(id)}>{nominee.name}</a>,
         position: nominee.position ?? "",
         state:
           state === "closed"
-            ? [
-                formatCurrentEnding({ ending, amended }, language),
-                formatAmendedBy({ amended }, language),
-              ]
+            ? [formatCurrentEnding(outcome, language), formatAmendedBy(outcome, language)]
                 .filter((part) => part !== undefined)
                 .join(". ")
             : listMessages[language].states[state],

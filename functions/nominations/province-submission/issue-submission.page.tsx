@@ -1,24 +1,30 @@
-import { maxFilesPerDocument } from "../../../schemas/files/dossier.ts";
+import { isStateAward } from "../../../schemas/catalogue/awards.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
-import { ErrorSummary, type FieldError } from "../../platform/components/forms/field.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
+import { PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import {
-  type PresignedUploadForm,
-  UploadForm,
-} from "../../platform/components/forms/upload-form.tsx";
 import { Form, FormFields } from "../../platform/forms/form.page.tsx";
 import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { filesMessages } from "../files/files.messages.ts";
-import type { UploadStatus } from "../files/files.rules.ts";
-import { describeFileRefusal } from "../files/refusals.messages.ts";
 import { SignatureFacts } from "../dossier-view/dossier-parts.page.tsx";
-import { type SubmissionPart, submissionSlots } from "../dossier/province-submission.rules.ts";
+import { type SubmissionPart, uploadsOfPart } from "../dossier/province-submission.rules.ts";
+import type { UploadStatus } from "../files/files.rules.ts";
+import { answerMessages } from "./answers/answers.messages.ts";
 import type { IssueFault, issueForm } from "./submission-forms.rules.ts";
-import { submissionMessages } from "./submission.messages.ts";
-import { Files, listUrlOf, type SubmissionProps, Summary, titleOf } from "./submission.page.tsx";
+import { getSubmissionMessages } from "./submission.messages.ts";
+import {
+  CertificatesLink,
+  listUrlOf,
+  refusalErrors,
+  SubmissionLayout,
+  type SubmissionProps,
+  Summary,
+  titleOf,
+  Uploads,
+} from "./submission.page.tsx";
 
 type DrawnProps = SubmissionProps & {
   /** Set if the upload is a verified, digitally signed copy. */
@@ -32,53 +38,49 @@ type DrawnProps = SubmissionProps & {
 
 /** Renders a drawn submission: download it, upload the signed copy and the minutes, send it. */
 export const DrawnSubmissionPage = (props: DrawnProps) => {
-  const { pageContext, submission, certificates, fault, uploadStatus } = props;
-  const { language } = pageContext;
-  const { issue: messages, faults } = submissionMessages[language];
-  const path = pagePathname(pageContext);
+  const { pageContext, submission, certificates, fault, uploadForms } = props;
+  const { issue: messages, faults } = getSubmissionMessages(pageContext.language, submission.kind);
   const isAboutList = fault === "number-taken" || fault === "outdated";
   const form = withErrors(props.form, { how: isAboutList && faults[fault] });
-  const signedErrors = [
-    ...(fault && !isAboutList ? [{ field: "signed-file", message: faults[fault] }] : []),
-    ...refusalErrors(props, "signed"),
-  ];
-  const minutesErrors = refusalErrors(props, "minutes");
-  const waiting = uploadStatus?.outcome === "received" ? undefined : uploadStatus?.outcome;
+  const errors = {
+    signed: [
+      ...(fault && !isAboutList ? [{ field: "signed-file", message: faults[fault] }] : []),
+      ...refusalErrors(props, "signed"),
+    ],
+    minutes: refusalErrors(props, "minutes"),
+  };
+  const renderUploads = (part: SubmissionPart) => (
+    <Uploads
+      {...props}
+      part={part}
+      texts={{ title: messages[part], lead: messages[`${part}Lead`], act: messages[`${part}Act`] }}
+      errors={errors[part]}
+      uploadForm={uploadForms[part]}
+    />
+  );
   return (
-    <Layout
-      pageContext={pageContext}
-      title={titleOf(props)}
-      script="upload"
-      {...(uploadStatus?.outcome === "checking" && {
-        refresh: { seconds: 2, to: `${path}?${uploadStatus.nextQuery}` },
-      })}
+    <SubmissionLayout
+      {...props}
+      hasUploads
+      errors={[...errors.signed, ...errors.minutes, ...form.errors]}
     >
-      {waiting ? (
-        <Notice kind="info" title={filesMessages[language][waiting]}>
-          <p>{filesMessages[language][`${waiting}Next`]}</p>
-        </Notice>
-      ) : (
-        <ErrorSummary errors={[...signedErrors, ...minutesErrors, ...form.errors]} />
-      )}
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <Summary {...props} />
+      <LegalWarnings {...props} />
       <h2>{messages.download}</h2>
       <p>{messages.downloadLead}</p>
       <p>
-        <ButtonLink href={`${path}?file=drawn`} kind="secondary">
+        <ButtonLink href={`${pagePathname(pageContext)}?file=drawn`} kind="secondary">
           {messages.drawn}
         </ButtonLink>
       </p>
+      <CertificatesLink {...props} />
       <p>
-        <a
-          href={`${listUrlOf(pageContext)}?alliance=${submission.allianceId}&season=${submission.seasonId}`}
-        >
-          {messages.redraw}
-        </a>
+        <a href={redrawUrl(props)}>{messages.redraw}</a>
       </p>
-      <Uploads {...props} part="signed" errors={signedErrors} />
+      {renderUploads("signed")}
       {certificates && <SignatureFacts certificates={certificates} />}
-      <Uploads {...props} part="minutes" errors={minutesErrors} />
+      {renderUploads("minutes")}
       <h2>{messages.send}</h2>
       <Form form={form}>
         <FormFields form={form} />
@@ -88,51 +90,41 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
           <Button>{messages.act}</Button>
         </div>
       </Form>
-      <p>
-        <a href={listUrlOf(pageContext)}>{messages.back}</a>
-      </p>
-    </Layout>
+    </SubmissionLayout>
   );
 };
 
-const refusalErrors = (
-  { files, pageContext }: SubmissionProps,
-  part: SubmissionPart,
-): FieldError[] =>
-  files.flatMap((file) => {
-    if (file.state !== "refused" || file.removed || file.slot !== submissionSlots[part]) return [];
-    const { why, next } = describeFileRefusal(file.reason, pageContext.language, file.details);
-    return [{ field: `${part}-file`, message: `${file.name}: ${why} ${next}` }];
-  });
+function redrawUrl({ pageContext, submission }: SubmissionProps): string {
+  const { id, allianceId, seasonId, kind, listSource } = submission;
+  const query = listSource
+    ? { commend: seasonId }
+    : { alliance: allianceId, season: seasonId, ...(kind && { kind }), draft: id };
+  return `${listUrlOf(pageContext)}?${new URLSearchParams(query).toString()}`;
+}
 
-const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
-
-const Uploads = (
-  props: DrawnProps & { readonly part: SubmissionPart; readonly errors: readonly FieldError[] },
-) => {
-  const { pageContext, part, errors, uploadForms } = props;
-  const { language } = pageContext;
-  const messages = submissionMessages[language].issue;
-  const { why: tooMany } = describeFileRefusal("too-many-files", language);
-  return (
-    <section aria-labelledby={part}>
-      <h2 id={part}>{messages[part]}</h2>
-      <p>{messages[`${part}Lead`]}</p>
-      <Files {...props} />
-      <div class={errors.length > 0 ? "field wrong" : "field"}>
-        {errors.map(({ message }) => (
-          <p class="field-error">{message}</p>
+const LegalWarnings = ({ pageContext, submission, files }: SubmissionProps) => {
+  const { addressee, allianceId, entries } = submission;
+  if (addressee === undefined) return null;
+  const messages = answerMessages[pageContext.language];
+  const isNational = allianceId === nationalAllianceId;
+  const addressesState = /thu tuong|chu tich nuoc|chinh phu/u.test(normaliseForSearch(addressee));
+  const warnings = [
+    ...entries.flatMap(({ name, warnings: own = [] }) =>
+      own.map((warning) => `${name}: ${messages.warnings[warning]}.`),
+    ),
+    addressesState && (isNational ? messages.nationalAddressee : messages.wrongAddressee),
+    // The bundle adds the minutes of the national council's vote.
+    !isNational && uploadsOfPart(files, "minutes").length === 0 && messages.noMinutes,
+    entries.some(({ award }) => award && isStateAward(award)) && messages.opinion,
+  ].filter((warning) => warning !== false);
+  return warnings.length === 0 ? null : (
+    <Notice kind="warning" title={messages.warningsTitle}>
+      <ul>
+        {warnings.map((warning) => (
+          <li>{warning}</li>
         ))}
-        <UploadForm
-          language={language}
-          name={part}
-          label={messages[part]}
-          accept={scanTypes}
-          form={uploadForms[part]}
-          submitLabel={messages[`${part}Act`]}
-          several={{ max: maxFilesPerDocument, tooMany }}
-        />
-      </div>
-    </section>
+      </ul>
+      <p>{messages.warningsLead}</p>
+    </Notice>
   );
 };

@@ -1,63 +1,59 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
-import { Id } from "../../../schemas/primitives.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { Altered, NotFound } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { getUploadStatus, uploadReturnQuery } from "../files/files.rules.ts";
-import { currentFiles } from "../files/file-order.rules.ts";
+import { followSubmission } from "./answers/follow-submission.ts";
+import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage } from "./issue-submission.page.tsx";
-import type { ReviewerRequest } from "./prepare-submission.ts";
+import { loadOwnSubmission, type SenderRequest } from "./sender.ts";
 import {
-  buildSubmissionReference,
   pinUploads,
   type SubmissionPart,
   submissionSlots,
   uploadsOfPart,
 } from "../dossier/province-submission.rules.ts";
 import { type IssueFault, issueForm, preventsIssue } from "./submission-forms.rules.ts";
-import { SettledSubmissionPage } from "./submission.page.tsx";
 
-type IssueDeps = Pick<
-  Deps,
-  "checkSignedCopy" | "clock" | "hasher" | "files" | "nominations" | "publicUrl" | "submissions"
->;
+type IssueDeps = FinishDeps & Pick<Deps, "checkSignedCopy" | "files">;
 
 /**
  * Handles one submission: shows it, opens one of its files (`?file=`), removes an upload (`remove`)
- * or issues it (`how`). Idempotent: a repeated POST finishes an interrupted issue.
+ * or issues it (`how`). A sent one takes answers. Idempotent: a repeated POST finishes an interrupted issue.
  */
-export function issueSubmission(deps: IssueDeps, request: ReviewerRequest): Promise<Reply> {
+export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promise<Reply> {
   return retryOnConflict(async () => {
-    const { pageContext, params, query, form, method } = request;
-    const id = Id.safeParse(params["id"]).data;
-    const submission = id === undefined ? undefined : await deps.submissions.find(id);
-    const seat = request.seats.find((one) => one.organisationId === submission?.allianceId);
-    if (!submission || !seat) throw new NotFound("The reviewer's alliance has no such submission");
+    const { pageContext, query, form, method } = request;
+    const { submission, seat } = await loadOwnSubmission(deps, request);
     const files = await deps.submissions.listFiles(submission.id);
     const self = seeOther(pagePathname(pageContext));
-    if (method === "GET" && query.has("file")) return openFile(deps, submission, files, query);
-    if (submission.state !== "drawn") {
-      if (method === "GET")
-        return htmlReply(SettledSubmissionPage({ pageContext, submission, files }));
-      await recordOnNominations(deps, submission);
+    if (method === "GET" && query.has("file")) {
+      const file = await findFile(deps, submission, files, query.get("file") ?? "");
+      if (!file) throw new NotFound("The submission has no such file");
+      return seeOther(await deps.files.createViewUrl(file));
+    }
+    if (method === "POST" && submission.state === "issuing") {
+      await finishIssue(deps, submission, files);
       return self;
     }
     if (method === "POST" && form.has("remove")) {
-      const file = files.find((one) => one.id === form.get("remove") && !one.removed);
+      const removable = submission.state === "drawn" ? files : uploadsOfPart(files, "answer");
+      const file = removable.find((one) => one.id === form.get("remove") && !one.removed);
       if (file) await deps.submissions.save(submission, [{ ...file, removed: true }]);
       return self;
     }
+    if (submission.state !== "drawn")
+      return followSubmission(deps, request, { submission, files, seat });
 
     const check = await checkUploads(deps, submission, files);
     const shown = { submission, files, certificates: check.certificates };
-    const definition = issueForm(pageContext.language);
+    const definition = issueForm(pageContext.language, submission.kind);
     if (method === "GET") {
       // Before the reviewer says how it was signed, only what is wrong either way is an error.
       const { fault } = check;
@@ -83,25 +79,31 @@ export function issueSubmission(deps: IssueDeps, request: ReviewerRequest): Prom
       certificates: check.certificates ?? [],
       minutes: pinUploads(files, "minutes"),
     };
-    await recordOnNominations(
-      deps,
-      await deps.submissions.save({ ...submission, issue, state: "issuing" }),
-    );
+    const issuing = await deps.submissions.save({ ...submission, issue, state: "issuing" });
+    await finishIssue(deps, issuing, files);
     return self;
   });
 }
 
-const openFile = async (
+async function findFile(
   deps: IssueDeps,
-  { drawn }: ProvinceSubmission,
+  { id, number, drawn, certificateSheets }: ProvinceSubmission,
   files: readonly DossierFile[],
-  query: URLSearchParams,
-): Promise<Reply> => {
-  const name = query.get("file");
-  const file = name === "drawn" ? drawn : currentFiles(files).find(({ id }) => id === name);
-  if (!file) throw new NotFound("The submission has no such file");
-  return seeOther(await deps.files.createViewUrl(file));
-};
+  name: string,
+) {
+  if (name === "drawn") return drawn;
+  if (name === "certificates") return certificateSheets;
+  if (!name.startsWith("bundle-"))
+    // A recorded answer's scan is marked as removed, to empty its slot.
+    return files
+      .filter((file) => file.state === "accepted")
+      .find((file) => file.id === name && (!file.removed || file.slot === submissionSlots.answer));
+  const part = (await deps.submissions.listBundleParts(id)).find(
+    (one) => `bundle-${one.number}` === name,
+  );
+  const fileName = `ho-so-to-trinh-${number}-phan-${part?.number}.zip`;
+  return part && ({ ...part, name: fileName, type: "zip", mediaType: "application/zip" } as const);
+}
 
 /** Checks the uploads as a digitally signed copy of the drawn document. */
 const checkUploads = async (
@@ -127,48 +129,6 @@ const checkUploads = async (
     : { fault: result.outcome };
 };
 
-/** A nomination that ended after the drawing stays on the signed list, and prevents nothing. */
-const findConflict = async (
-  deps: IssueDeps,
-  submission: ProvinceSubmission,
-): Promise<IssueFault | undefined> => {
-  if (await deps.submissions.isNumberTaken(submission)) return "number-taken";
-  const listed = await deps.nominations.findMany(submission.entries.map((one) => one.nominationId));
-  // A double click may already have put this submission on them.
-  const isOutdated =
-    listed.some(
-      ({ provinceSubmission: sent }) => sent !== undefined && sent.id !== submission.id,
-    ) || listed.every(({ state }) => state === "closed");
-  return isOutdated ? "outdated" : undefined;
-};
-
-/** Adds an `issuing` submission to each open nomination and its audit chain, then marks it issued. */
-const recordOnNominations = async (deps: IssueDeps, submission: ProvinceSubmission) => {
-  const { issue, state, entries } = submission;
-  const reference = buildSubmissionReference(submission, deps.hasher);
-  if (state !== "issuing" || !issue || !reference) return;
-  const facts = {
-    submission: reference.id,
-    submissionNumber: reference.number,
-    date: reference.date,
-    hash: reference.hash,
-    through: issue.through,
-  };
-  await mapInBatches(entries, ({ nominationId }) =>
-    retryOnConflict(async () => {
-      const before = await deps.nominations.find(nominationId);
-      if (!before || before.state === "closed" || before.provinceSubmission) return;
-      const at = deps.clock.now();
-      await deps.nominations.save({
-        before,
-        after: { ...before, provinceSubmission: reference, updatedAt: at },
-        events: [{ kind: "submission-issued", at, actor: issue.by, facts }],
-      });
-    }),
-  );
-  await deps.submissions.save({ ...submission, state: "issued" });
-};
-
 type DrawnView = {
   readonly submission: ProvinceSubmission;
   readonly files: readonly DossierFile[];
@@ -179,7 +139,7 @@ type DrawnView = {
 
 const showDrawn = async (
   deps: IssueDeps,
-  { pageContext, query, through }: ReviewerRequest,
+  { pageContext, query, through }: SenderRequest,
   view: DrawnView,
   status = 200,
 ): Promise<Reply> => {

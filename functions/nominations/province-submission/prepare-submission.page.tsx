@@ -1,7 +1,9 @@
 import type { UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
-import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
-import { formatShortDate } from "../../../schemas/values/dates.ts";
+import {
+  awaitsAnswer,
+  type ProvinceSubmission,
+} from "../../../schemas/submissions/province-submission.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -11,20 +13,19 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { formatSubmissionNumber } from "../dossier/province-submission.rules.ts";
-import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
 import type { prepareForm } from "./submission-forms.rules.ts";
-import { submissionMessages } from "./submission.messages.ts";
+import { getSubmissionMessages } from "./submission.messages.ts";
+import { titleOf } from "./submission.page.tsx";
 
-/** An alliance's appraised dossiers of one season that no submission lists. */
+/** An alliance's dossiers of one season that wait for one kind of paper. */
 export type AwaitingGroup = {
   readonly alliance: Organisation;
   readonly season: Season;
+  readonly kind: ProvinceSubmission["kind"];
   readonly awaiting: readonly UnsubmittedNomination[];
-  /** The season's submission that is drawn but not yet sent. */
-  readonly draft: ProvinceSubmission | undefined;
-  /** The season's issued submissions, oldest first. */
-  readonly earlier: readonly ProvinceSubmission[];
+  /** Those that are drawn but not yet sent, at most one per addressee. */
+  readonly drafts: readonly ProvinceSubmission[];
+  readonly isSupplement: boolean;
 };
 
 type Preparing = { readonly group: AwaitingGroup; readonly form: StateOf<typeof prepareForm> };
@@ -33,6 +34,8 @@ type Props = {
   readonly pageContext: PageContext;
   readonly groups: readonly AwaitingGroup[];
   readonly submissions: readonly ProvinceSubmission[];
+  /** The seasons in which letters of commendation can be granted by list. */
+  readonly listSeasons: readonly Season[];
   readonly preparing?: Preparing;
   /** The cursor of the dossiers that did not fit on this page. */
   readonly next: string | undefined;
@@ -43,24 +46,35 @@ export const SubmissionsPage = ({
   pageContext,
   groups,
   submissions,
+  listSeasons,
   preparing,
   next,
   backUrl,
 }: Props) => {
   const { language } = pageContext;
-  const messages = submissionMessages[language];
-  const { title, name } = submissionFactMessages[language];
-  const toTask = ({ id, number, date, entries, state }: ProvinceSubmission): Task => ({
-    title: name(formatSubmissionNumber(number), formatShortDate(date)),
-    href: `${pagePathname(pageContext)}/${id}`,
-    hint: messages.dossiers(entries.length),
-    state: state === "issued" ? "done" : "missing",
-    stateLabel: state === "issued" ? messages.states.sent : messages.states.unfinished,
-  });
+  const messages = getSubmissionMessages(language);
+  const { title } = messages;
+  const toTask = (submission: ProvinceSubmission): Task => {
+    const { id, kind, addressee, entries, state } = submission;
+    const { dossiers, states } = getSubmissionMessages(language, kind);
+    const isAwaited = awaitsAnswer(submission);
+    const sentLabel = addressee === undefined ? states.sent : states.answered;
+    return {
+      title: titleOf({ pageContext, submission }),
+      href: `${pagePathname(pageContext)}/${id}`,
+      hint: [addressee, dossiers(entries.length)].filter(Boolean).join(" · "),
+      ...(state === "issued"
+        ? {
+            state: isAwaited ? "waiting" : "done",
+            stateLabel: isAwaited ? states.awaited : sentLabel,
+          }
+        : { state: "missing", stateLabel: states.unfinished }),
+    };
+  };
   const others = groups
-    .filter((group) => group !== preparing?.group && !group.draft)
+    .filter((group) => group !== preparing?.group && hasUndrawn(group))
     .map((group): Task => ({
-      title: group.season.name,
+      title: getSubmissionMessages(language, group.kind).prepare.title(group.season.name),
       href: groupUrl(pageContext, group),
       hint: `${group.alliance.name} · ${messages.dossiers(group.awaiting.length)}`,
       state: "missing",
@@ -89,6 +103,11 @@ export const SubmissionsPage = ({
       {preparing && <PrepareForm {...preparing} />}
       {section(messages.others, others)}
       <PageLinks next={next} />
+      {listSeasons.map(({ id, name }) => (
+        <p>
+          <a href={`${pagePathname(pageContext)}?commend=${id}`}>{messages.commendByList(name)}</a>
+        </p>
+      ))}
       {section(messages.sent, submissions.filter(({ state }) => state === "issued").map(toTask))}
       <p>
         <a href={backUrl}>{messages.backToReviews}</a>
@@ -97,11 +116,17 @@ export const SubmissionsPage = ({
   );
 };
 
-function groupUrl(pageContext: PageContext, { alliance, season }: AwaitingGroup): string {
+const hasUndrawn = ({ awaiting, drafts }: AwaitingGroup): boolean => {
+  const drawn = new Set(drafts.flatMap(({ entries }) => entries.map((one) => one.nominationId)));
+  return awaiting.some(({ id }) => !drawn.has(id));
+};
+
+function groupUrl(pageContext: PageContext, { alliance, season, kind }: AwaitingGroup): string {
   const after = new URLSearchParams(pageContext.path.split("?")[1]).get("after");
   const query = new URLSearchParams({
     alliance: alliance.id,
     season: season.id,
+    ...(kind && { kind }),
     ...(after !== null && { after }),
   });
   return `${pagePathname(pageContext)}?${query.toString()}`;
@@ -109,13 +134,13 @@ function groupUrl(pageContext: PageContext, { alliance, season }: AwaitingGroup)
 
 const PrepareForm = ({ group, form }: Preparing & {}) => {
   const pageContext = usePageContext();
-  const messages = submissionMessages[pageContext.language].prepare;
-  const heading = group.earlier.length > 0 ? messages.supplement : messages.title;
+  const messages = getSubmissionMessages(pageContext.language, group.kind).prepare;
+  const heading = group.isSupplement ? messages.supplement : messages.title;
   return (
     <section aria-labelledby="prepare">
       <h2 id="prepare">{heading(group.season.name)}</h2>
       <p class="hint">{group.alliance.name}</p>
-      {group.draft && <p>{messages.replaces}</p>}
+      {group.drafts.length > 0 && <p>{messages.replaces}</p>}
       <Form form={form} action={groupUrl(pageContext, group)}>
         <FormFields form={form} />
         <div class="acts">

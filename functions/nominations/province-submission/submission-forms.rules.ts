@@ -8,40 +8,64 @@ import {
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
-import { submissionCode } from "../dossier/province-submission.rules.ts";
-import { submissionMessages } from "./submission.messages.ts";
+import { getSubmissionCode } from "../dossier/province-submission.rules.ts";
+import { getSubmissionMessages, type SubmissionMessages } from "./submission.messages.ts";
 import { findUnprintableTexts } from "../../../schemas/values/printable.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+
+type Paper = Pick<ProvinceSubmission, "kind"> & { readonly allianceId?: string };
+
+/** The number, date and signer, which every paper has. */
+export function headingFields(language: Language, today: LocalDate, paper: Paper) {
+  const messages = getSubmissionMessages(language, paper.kind).prepare;
+  const number = field.number({
+    label: messages.number,
+    hint: messages.numberHint(getSubmissionCode(paper)),
+    error: messages.numberError,
+    min: 1,
+    max: 99_999,
+  });
+  return {
+    number: {
+      ...number,
+      read: (...args) => {
+        const result = number.read(...args);
+        return "error" in result || Number.isInteger(result.value)
+          ? result
+          : { error: messages.numberError };
+      },
+    } satisfies typeof number,
+    date: field.date({ label: messages.date, max: today }),
+    signer: field.line({ label: messages.signer, maxChars: 120 }),
+    signsAs: field.choice({
+      label: messages.signsAs,
+      options: ProvinceSubmission.shape.signer.shape.signsAs.options.map((value) => ({
+        value,
+        label: messages.capacities[value],
+      })),
+    }),
+  };
+}
 
 /** The form from which a submission is drawn for some of the `awaiting` nominations. */
 export const prepareForm = (
   language: Language,
   awaiting: readonly UnsubmittedNomination[],
   today: LocalDate,
+  paper: Paper = {},
 ) => {
-  const messages = submissionMessages[language].prepare;
+  const messages = getSubmissionMessages(language, paper.kind).prepare;
   const unprintable = awaiting.filter(
     ({ nominee, merit }) => findUnprintableTexts([nominee, merit]).length > 0,
   );
   return defineForm(
     language,
     {
-      number: field.number({
-        label: messages.number,
-        hint: messages.numberHint(submissionCode),
-        error: messages.numberError,
-        min: 1,
-        max: 99_999,
-      }),
-      date: field.date({ label: messages.date, max: today }),
-      signer: field.line({ label: messages.signer, maxChars: 120 }),
-      signsAs: field.choice({
-        label: messages.signsAs,
-        options: ProvinceSubmission.shape.signer.shape.signsAs.options.map((value) => ({
-          value,
-          label: messages.capacities[value],
-        })),
-      }),
+      addressee: field.when(
+        paper.kind === "proposal",
+        field.line({ label: messages.addressee, hint: messages.addresseeHint, maxChars: 200 }),
+      ),
+      ...headingFields(language, today, paper),
       listed: field.checkboxes({
         label: messages.list,
         hint: messages.listHint,
@@ -53,8 +77,7 @@ export const prepareForm = (
         })),
       }),
     },
-    ({ number = 1, date = today, listed = [] }) => ({
-      number: !Number.isInteger(number) && messages.numberError,
+    ({ date = today, listed = [] }) => ({
       date:
         awaiting.some(
           ({ id, createdAt }) => listed.includes(id) && date < toLocalDate(createdAt),
@@ -70,8 +93,8 @@ export const prepareForm = (
 };
 
 /** The form that issues a submission. Nothing is preselected, so a mail scanner cannot send it. */
-export const issueForm = (language: Language) => {
-  const { how, ways } = submissionMessages[language].issue;
+export const issueForm = (language: Language, kind?: Paper["kind"]) => {
+  const { how, ways } = getSubmissionMessages(language, kind).issue;
   return defineForm(language, {
     how: field.choice({
       label: how,
@@ -84,7 +107,7 @@ export const issueForm = (language: Language) => {
 };
 
 /** Why a submission cannot be issued. */
-export type IssueFault = keyof (typeof submissionMessages)["vi"]["faults"];
+export type IssueFault = keyof SubmissionMessages["faults"];
 
 /** What an upload may be without being wrong for a scan. A clerk may certify a scan digitally. */
 const scanOutcomes: ReadonlySet<IssueFault> = new Set([

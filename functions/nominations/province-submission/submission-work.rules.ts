@@ -1,8 +1,12 @@
+import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { dispatchSeat } from "../../../schemas/rules/provincial.rules.ts";
+import type { AwaitedAnswer } from "../../../schemas/submissions/submission-answer.ts";
 import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
-import type { Obligation } from "../../../schemas/work/obligation.ts";
+import { deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
-import { aboutNomination } from "../dossier/dossier-work.rules.ts";
+import { aboutNomination, aboutStage, currentStageName } from "../dossier/dossier-work.rules.ts";
+import { formatSubmissionNumber } from "../dossier/province-submission.rules.ts";
 
 /**
  * A missing submission stops nothing, so it has no deadline. The province is asked after its
@@ -19,6 +23,38 @@ export function submissionWork({ nomination }: DossierRecord): Obligation<"submi
       responsible: [{ role: "reviewer", organisationId: allianceId }],
       href: routes.submissions(),
       group: { key: allianceId, name: "" },
+    },
+  ];
+}
+
+export function dispatchWork(dossier: DossierRecord, now: Instant): Obligation<"dispatch">[] {
+  const { nomination } = dossier;
+  if (currentStageName(dossier) !== "dispatch" || nomination.provinceSubmission) return [];
+  return [
+    {
+      ...aboutStage(nomination, now),
+      kind: "dispatch",
+      responsible: [nomination.holder ?? dispatchSeat(nomination)],
+      href: routes.submissions(),
+      group: { key: nomination.allianceId, name: "" },
+    },
+  ];
+}
+
+/** The grantor keeps no deadline of ours, so nobody is reminded. */
+export function answerWork(awaited: AwaitedAnswer): Obligation<"answer">[] {
+  const { id, allianceId, addressee, number, since } = awaited;
+  const isDesk = allianceId === deskSeat.organisationId;
+  return [
+    {
+      kind: "answer",
+      subject: { id, name: formatSubmissionNumber({ allianceId, number }), detail: addressee },
+      responsible: [isDesk ? deskSeat : { role: "reviewer", organisationId: allianceId }],
+      since,
+      href: routes.submission(id),
+      listHref: routes.submissions(),
+      isOptional: true,
+      digest: "never",
     },
   ];
 }

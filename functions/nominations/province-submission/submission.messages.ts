@@ -1,21 +1,34 @@
+import type { Language } from "../../../schemas/primitives.ts";
+import type { SubmissionKind } from "../../../schemas/submissions/submission-reference.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Messages of the pages on which a province prepares and issues its submission. */
-export const submissionMessages = defineMessages({
+const submissionMessages = defineMessages({
   vi: {
+    title: "Tờ trình và quyết định của Liên minh",
+    commendByList: (season: string) => `Tặng giấy khen theo danh sách: ${season}`,
     lead: "Một tờ trình chung cho các hồ sơ đã thẩm định trong một đợt xét. Hồ sơ thẩm định sau được đưa vào tờ trình bổ sung.",
     nothing: "Không có hồ sơ nào chờ tờ trình",
     nothingNext: "Hồ sơ hiện ở đây vài giây sau khi ông/bà đồng ý ở bước thẩm định.",
-    unfinished: "Tờ trình chưa gửi",
-    sent: "Tờ trình đã gửi",
+    unfinished: "Văn bản chưa gửi",
+    sent: "Văn bản đã gửi",
     others: "Hồ sơ chưa có tờ trình",
-    states: { unfinished: "Chưa gửi", sent: "Đã gửi", waiting: "Chưa lập" },
+    states: {
+      unfinished: "Chưa gửi",
+      sent: "Đã gửi",
+      waiting: "Chưa lập",
+      awaited: "Chờ trả lời",
+      answered: "Đã có trả lời",
+    },
     dossiers: (count: number) => `${count} hồ sơ`,
     backToReviews: "Về danh sách hồ sơ chờ thẩm định",
     prepare: {
       title: (season: string) => `Lập tờ trình: ${season}`,
       supplement: (season: string) => `Lập tờ trình bổ sung: ${season}`,
-      replaces: "Bản soạn lại thay cho bản chưa gửi; các tệp đã tải lên cho bản cũ phải gửi lại.",
+      replaces:
+        "Bản soạn lại thay cho bản chưa gửi có cùng nơi nhận hoặc cùng hồ sơ; các tệp đã tải lên cho bản cũ phải gửi lại.",
+      addressee: "Kính gửi",
+      addresseeHint: "Người hoặc cơ quan nhận tờ trình. Sửa lại nếu hồ sơ được trình qua nơi khác.",
       number: "Số tờ trình",
       numberHint: (code: string) =>
         `Lấy số theo sổ văn bản đi của Liên minh. Chỉ ghi phần số, ví dụ 12; hệ thống in 12/${code}.`,
@@ -46,6 +59,8 @@ export const submissionMessages = defineMessages({
       downloadLead:
         "Ký số ngay trên tệp này bằng phần mềm ký số của Liên minh; hoặc in ra, ký, đóng dấu rồi chụp hoặc quét.",
       drawn: "Tải tờ trình và danh sách (PDF)",
+      certificates: "Tải các giấy khen để in (PDF)",
+      signedCopy: "Bản đã ký",
       redraw: "Sửa số, ngày, người ký hoặc danh sách",
       signer: "Người ký",
       signed: "2. Tải lên bản đã ký",
@@ -64,8 +79,8 @@ export const submissionMessages = defineMessages({
       act: "Gửi tờ trình",
       doneTitle: "Đã gửi tờ trình",
       done: (at: string) => `Hệ thống ghi nhận lúc ${at}. Ông/bà không cần làm gì thêm.`,
-      partTitle: "Tờ trình chưa được ghi vào tất cả hồ sơ",
-      part: "Tờ trình đã được lưu. Xin bấm nút dưới đây để ghi tiếp.",
+      partTitle: "Văn bản chưa được ghi vào tất cả hồ sơ",
+      part: "Văn bản đã được lưu. Xin bấm nút dưới đây để ghi tiếp.",
       partAct: "Ghi tiếp vào các hồ sơ",
       replacedTitle: "Bản này đã được soạn lại",
       replaced: "Xin dùng bản mới nhất trong danh sách tờ trình.",
@@ -88,26 +103,37 @@ export const submissionMessages = defineMessages({
       "certificate-usage":
         "Chứng thư số này không được cấp để ký văn bản. Xin ký bằng chứng thư khác, hoặc gửi bản quét",
       "other-document":
-        "Tệp có chữ ký số nhưng không đúng nội dung tờ trình hệ thống đã soạn. Xin ký trên tệp tải về ở mục 1; nếu đây là bản quét, xin chọn “Ký tay”",
-      "number-taken": "Số này đã được dùng cho một tờ trình khác. Xin sửa số ở mục 1",
+        "Tệp có chữ ký số nhưng không đúng nội dung văn bản hệ thống đã soạn. Xin ký trên tệp tải về ở mục 1; nếu đây là bản quét, xin chọn “Ký tay”",
+      "number-taken": "Số này đã được dùng cho một văn bản khác. Xin sửa số ở mục 1",
       outdated:
-        "Có hồ sơ trong danh sách đã được trình ở tờ trình khác, hoặc không còn hồ sơ nào đang xét. Xin sửa danh sách ở mục 1",
+        "Có hồ sơ trong danh sách đã có trong văn bản khác, đã thay đổi, đang tạm dừng hoặc không còn được xét. Xin sửa danh sách ở mục 1",
     },
   },
   en: {
+    title: "The alliance’s submissions and decisions",
+    commendByList: (season) => `Grant letters of commendation by list: ${season}`,
     lead: "One submission covers the dossiers appraised in a season. Those appraised later go into a supplementary submission.",
     nothing: "No dossier is waiting for a submission",
     nothingNext: "A dossier appears here a few seconds after you approve it.",
-    unfinished: "Submissions not yet sent",
-    sent: "Submissions sent",
+    unfinished: "Papers not yet sent",
+    sent: "Papers sent",
     others: "Dossiers without a submission",
-    states: { unfinished: "Not sent", sent: "Sent", waiting: "Not prepared" },
+    states: {
+      unfinished: "Not sent",
+      sent: "Sent",
+      waiting: "Not prepared",
+      awaited: "Awaiting an answer",
+      answered: "Answered",
+    },
     dossiers: (count) => `${count} ${count === 1 ? "dossier" : "dossiers"}`,
     backToReviews: "Back to the dossiers awaiting appraisal",
     prepare: {
       title: (season) => `New submission: ${season}`,
       supplement: (season) => `Supplementary submission: ${season}`,
-      replaces: "This replaces the unsent submission. Its files must be uploaded again.",
+      replaces:
+        "This replaces an unsent paper with the same addressee or dossiers. Its files must be uploaded again.",
+      addressee: "Addressee",
+      addresseeHint: "Who receives the submission. Change it if it goes through another body.",
       number: "Number",
       numberHint: (code) =>
         `From your register of outgoing documents. Enter only the number: 12 is printed as 12/${code}.`,
@@ -137,6 +163,8 @@ export const submissionMessages = defineMessages({
       downloadLead:
         "Sign this very file with your signing software; or print, sign and seal it, then photograph or scan it.",
       drawn: "Download the submission and its list (PDF)",
+      certificates: "Download the certificates to print (PDF)",
+      signedCopy: "The signed document",
       redraw: "Change the number, date, signer or list",
       signer: "Signer",
       signed: "2. Upload the signed document",
@@ -155,8 +183,8 @@ export const submissionMessages = defineMessages({
       act: "Send the submission",
       doneTitle: "The submission was sent",
       done: (at) => `Recorded at ${at}. There is nothing left to do.`,
-      partTitle: "The submission is not yet in every dossier",
-      part: "The submission is saved. Press the button to continue.",
+      partTitle: "The document is not yet in every dossier",
+      part: "The document is saved. Press the button to continue.",
       partAct: "Add it to the remaining dossiers",
       replacedTitle: "This submission was drawn again",
       replaced: "Use the newest one in the list of submissions.",
@@ -178,10 +206,83 @@ export const submissionMessages = defineMessages({
       "certificate-usage":
         "The certificate was not issued for signing. Sign with another one, or send a scan",
       "other-document":
-        "The file is signed, but is not the drawn submission. Sign the file from step 1; if this is a scan, choose “By hand”",
-      "number-taken": "Another submission has this number. Change it in step 1",
+        "The file is signed, but is not the drawn document. Sign the file from step 1; if this is a scan, choose “By hand”",
+      "number-taken": "Another paper has this number. Change it in step 1",
       outdated:
-        "A listed dossier is already in another submission, or none is still open. Change the list in step 1",
+        "A listed dossier is in another paper, has changed, is on hold or has ended. Change the list in step 1",
     },
   },
 });
+
+export type SubmissionMessages = (typeof submissionMessages)["vi"];
+
+/** What the same pages say instead when the paper is the alliance's own decision. */
+const decisionMessages = defineMessages({
+  vi: {
+    dossiers: (count: number) => `${count} giấy khen`,
+    states: { unfinished: "Chưa có bản ký", sent: "Đã ban hành" },
+    prepare: {
+      title: (season: string) => `Lập quyết định tặng giấy khen: ${season}`,
+      supplement: (season: string) => `Lập thêm quyết định tặng giấy khen: ${season}`,
+      number: "Số quyết định",
+      numberError: "Ghi số quyết định là một số nguyên từ 1 đến 99999, ví dụ: 12",
+      numberTaken: "Liên minh đã có một quyết định mang số này trong cùng năm. Xin lấy số khác",
+      date: "Ngày của quyết định",
+      dateTooEarly: "Ngày của quyết định không được trước ngày lập hồ sơ có trong danh sách",
+      listHint: "Các hồ sơ đã được chọn sẵn. Bỏ chọn hồ sơ chưa muốn khen thưởng.",
+      listError: "Xin xem lại danh sách: cần ít nhất một hồ sơ còn đang chờ quyết định",
+      act: "Soạn quyết định và giấy khen",
+    },
+    issue: {
+      download: "1. Tải quyết định về và trình ký",
+      drawn: "Tải quyết định (PDF)",
+      send: "4. Ghi nhận quyết định",
+      how: "Quyết định được ký bằng cách nào?",
+      consequence:
+        "Quyết định đã ghi nhận không sửa được. Giấy khen được ghi vào lịch sử của từng đơn vị.",
+      act: "Ghi nhận quyết định",
+      doneTitle: "Đã ghi nhận quyết định",
+    },
+  },
+  en: {
+    dossiers: (count) => `${count} ${count === 1 ? "commendation" : "commendations"}`,
+    states: { unfinished: "Not signed", sent: "Issued" },
+    prepare: {
+      title: (season) => `New decision on letters of commendation: ${season}`,
+      supplement: (season) => `Further decision on letters of commendation: ${season}`,
+      number: "Number of the decision",
+      numberError: "Enter a whole number from 1 to 99999, for example: 12",
+      numberTaken: "Your alliance has a decision with this number in the same year",
+      date: "Date of the decision",
+      dateTooEarly: "The date must not be before the day on which a listed dossier was created",
+      listHint: "The dossiers are already ticked. Untick any that you do not want to grant yet.",
+      listError: "Check the list: it needs at least one dossier that still awaits a decision",
+      act: "Draw the decision and certificates",
+    },
+    issue: {
+      download: "1. Download the decision and have it signed",
+      drawn: "Download the decision (PDF)",
+      send: "4. Record the decision",
+      how: "How was it signed?",
+      consequence: "A recorded decision cannot be changed. Its awards enter each unit’s history.",
+      act: "Record the decision",
+      doneTitle: "The decision is recorded",
+    },
+  },
+});
+
+export function getSubmissionMessages(
+  language: Language,
+  kind?: SubmissionKind,
+): SubmissionMessages {
+  const messages = submissionMessages[language];
+  if (kind !== "decision") return messages;
+  const { dossiers, states, prepare, issue } = decisionMessages[language];
+  return {
+    ...messages,
+    dossiers,
+    states: { ...messages.states, ...states },
+    prepare: { ...messages.prepare, ...prepare },
+    issue: { ...messages.issue, ...issue },
+  };
+}

@@ -1,21 +1,34 @@
+import type { Child } from "hono/jsx";
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
-import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
-import { Button } from "../../platform/components/forms/button.tsx";
-import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
+import {
+  CsrfField,
+  ErrorSummary,
+  type FieldError,
+} from "../../platform/components/forms/field.tsx";
+import {
+  type PresignedUploadForm,
+  UploadForm,
+} from "../../platform/components/forms/upload-form.tsx";
+import { Layout } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { SignatureFacts } from "../dossier-view/dossier-parts.page.tsx";
 import {
   formatSubmissionNumber,
-  type SubmissionPart,
+  submissionSlots,
+  type UploadPart,
   uploadsOfPart,
 } from "../dossier/province-submission.rules.ts";
-import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
-import { submissionMessages } from "./submission.messages.ts";
+import { formatSubmissionName } from "../dossier/submission-facts.messages.ts";
+import { filesMessages } from "../files/files.messages.ts";
+import type { UploadStatus } from "../files/files.rules.ts";
+import { maxFilesInSlot } from "../files/pages.rules.ts";
+import { describeFileRefusal } from "../files/refusals.messages.ts";
+import { getSubmissionMessages } from "./submission.messages.ts";
 
 export type SubmissionProps = {
   readonly pageContext: PageContext;
@@ -23,23 +36,59 @@ export type SubmissionProps = {
   readonly files: readonly DossierFile[];
 };
 
-export const titleOf = ({
-  pageContext: { language },
-  submission: { number, date },
-}: SubmissionProps): string =>
-  submissionFactMessages[language].name(formatSubmissionNumber(number), formatShortDate(date));
+export const titleOf = ({ pageContext, submission }: Omit<SubmissionProps, "files">): string =>
+  formatSubmissionName(
+    { ...submission, number: formatSubmissionNumber(submission) },
+    pageContext.language,
+  );
 
 export const listUrlOf = (pageContext: PageContext): string =>
   pagePathname(pageContext).split("/").slice(0, -1).join("/");
 
-/** Renders the uploads of one part, removable until the submission is sent. */
-export const Files = ({
-  pageContext,
-  submission,
-  files,
-  part,
-}: SubmissionProps & { readonly part: SubmissionPart }) => {
-  const { language } = pageContext;
+const messagesOf = ({ pageContext, submission }: SubmissionProps) =>
+  getSubmissionMessages(pageContext.language, submission.kind);
+
+type LayoutProps = SubmissionProps & {
+  readonly hasUploads: boolean;
+  readonly uploadStatus: UploadStatus | undefined;
+  readonly errors: readonly FieldError[];
+  readonly children?: Child;
+};
+
+/** The frame of a submission's page, which reloads while an upload is being checked. */
+export const SubmissionLayout = (props: LayoutProps) => {
+  const { pageContext, uploadStatus } = props;
+  const messages = filesMessages[pageContext.language];
+  const waiting = uploadStatus?.outcome === "received" ? undefined : uploadStatus?.outcome;
+  return (
+    <Layout
+      pageContext={pageContext}
+      title={titleOf(props)}
+      {...(props.hasUploads && { script: "upload" as const })}
+      {...(uploadStatus?.outcome === "checking" && {
+        refresh: { seconds: 2, to: `${pagePathname(pageContext)}?${uploadStatus.nextQuery}` },
+      })}
+    >
+      {waiting ? (
+        <Notice kind="info" title={messages[waiting]}>
+          <p>{messages[`${waiting}Next`]}</p>
+        </Notice>
+      ) : (
+        <ErrorSummary errors={props.errors} />
+      )}
+      {props.children}
+      <p>
+        <a href={listUrlOf(pageContext)}>{messagesOf(props).issue.back}</a>
+      </p>
+    </Layout>
+  );
+};
+
+type PartProps = SubmissionProps & { readonly part: UploadPart };
+
+/** Renders the uploads of one part, removable until they are sent or recorded. */
+export const Files = (props: PartProps) => {
+  const { pageContext, submission, files, part } = props;
   const uploads = uploadsOfPart(files, part);
   return uploads.length === 0 ? null : (
     <FileList>
@@ -51,11 +100,11 @@ export const Files = ({
           pages={pages ?? undefined}
           thumbnail={thumbnail}
         >
-          {submission.state === "drawn" && (
+          {(submission.state === "drawn" || part === "answer") && (
             <form method="post" action={pagePathname(pageContext)}>
               <CsrfField />
               <Button kind="secondary" name="remove" value={id}>
-                {submissionMessages[language].issue.remove}
+                {messagesOf(props).issue.remove}
                 <span class="hidden"> – {name}</span>
               </Button>
             </form>
@@ -66,15 +115,68 @@ export const Files = ({
   );
 };
 
-export const Summary = ({
-  pageContext: { language },
-  submission: { signer, entries },
-}: SubmissionProps) => {
-  const { issue, prepare, dossiers } = submissionMessages[language];
+export const refusalErrors = (
+  { files, pageContext }: SubmissionProps,
+  part: UploadPart,
+): FieldError[] =>
+  files.flatMap((file) => {
+    if (file.state !== "refused" || file.removed || file.slot !== submissionSlots[part]) return [];
+    const { why, next } = describeFileRefusal(file.reason, pageContext.language, file.details);
+    return [{ field: `${part}-file`, message: `${file.name}: ${why} ${next}` }];
+  });
+
+const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
+
+type UploadsProps = PartProps & {
+  readonly texts: Readonly<Record<"act" | "lead" | "title", string>>;
+  readonly errors: readonly FieldError[];
+  readonly uploadForm: PresignedUploadForm;
+};
+
+export const Uploads = (props: UploadsProps) => {
+  const { pageContext, part, texts, errors } = props;
+  const { language } = pageContext;
+  const { why: tooMany } = describeFileRefusal("too-many-files", language);
+  return (
+    <section aria-labelledby={part}>
+      <h2 id={part}>{texts.title}</h2>
+      <p>{texts.lead}</p>
+      <Files {...props} />
+      <div class={errors.length > 0 ? "field wrong" : "field"}>
+        {errors.map(({ message }) => (
+          <p class="field-error">{message}</p>
+        ))}
+        <UploadForm
+          language={language}
+          name={part}
+          label={texts.title}
+          accept={scanTypes}
+          form={props.uploadForm}
+          submitLabel={texts.act}
+          several={{ max: maxFilesInSlot(submissionSlots[part]), tooMany }}
+        />
+      </div>
+    </section>
+  );
+};
+
+export const CertificatesLink = (props: SubmissionProps) =>
+  props.submission.certificateSheets ? (
+    <p>
+      <ButtonLink href={`${pagePathname(props.pageContext)}?file=certificates`} kind="secondary">
+        {messagesOf(props).issue.certificates}
+      </ButtonLink>
+    </p>
+  ) : null;
+
+export const Summary = (props: SubmissionProps) => {
+  const { signer, entries, addressee, kind } = props.submission;
+  const { issue, prepare, dossiers } = messagesOf(props);
   return (
     <>
       <SummaryList
         rows={[
+          ...(addressee === undefined ? [] : [{ label: prepare.addressee, value: addressee }]),
           { label: issue.signer, value: `${signer.name}, ${prepare.capacities[signer.signsAs]}` },
         ]}
       />
@@ -83,58 +185,16 @@ export const Summary = ({
           {prepare.list}: {dossiers(entries.length)}
         </summary>
         <ol>
-          {entries.map(({ name }) => (
-            <li>{name}</li>
+          {entries.map(({ name, award }) => (
+            <li>
+              {name}
+              {award &&
+                kind === "proposal" &&
+                `: ${shortAwardName(award)[props.pageContext.language]}`}
+            </li>
           ))}
         </ol>
       </details>
     </>
-  );
-};
-
-/** Renders a submission that can no longer be changed: sent, being sent, or replaced. */
-export const SettledSubmissionPage = (props: SubmissionProps) => {
-  const { pageContext, submission } = props;
-  const { language } = pageContext;
-  const { issue, state } = submission;
-  const messages = submissionMessages[language].issue;
-  const facts = submissionFactMessages[language];
-  return (
-    <Layout pageContext={pageContext} title={titleOf(props)}>
-      <PageHead title={titleOf(props)} caption={submission.issuer} />
-      {state === "replaced" && (
-        <Notice kind="warning" title={messages.replacedTitle}>
-          <p>{messages.replaced}</p>
-        </Notice>
-      )}
-      {state === "issuing" && (
-        <Notice kind="warning" title={messages.partTitle}>
-          <p>{messages.part}</p>
-          <form method="post" action={pagePathname(pageContext)}>
-            <CsrfField />
-            <Button>{messages.partAct}</Button>
-          </form>
-        </Notice>
-      )}
-      {issue && state === "issued" && (
-        <Notice kind="done" title={messages.doneTitle}>
-          <p>{messages.done(formatDateTime(issue.at, language))}</p>
-          {issue.through === "mailed-link" && <p>{facts.throughLink}</p>}
-        </Notice>
-      )}
-      <Summary {...props} />
-      {issue && (
-        <>
-          <h2>{facts.title}</h2>
-          <Files {...props} part="signed" />
-          <SignatureFacts certificates={issue.certificates} />
-          {issue.minutes.length > 0 && <h2>{facts.minutes}</h2>}
-          <Files {...props} part="minutes" />
-        </>
-      )}
-      <p>
-        <a href={listUrlOf(pageContext)}>{messages.back}</a>
-      </p>
-    </Layout>
   );
 };

@@ -1,47 +1,23 @@
 import * as providers from "../../adapters/providers.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { Forbidden } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { loadReviewingSeats } from "../waiting/pending-work.ts";
-import { resolveReviewerLink } from "../routing/resolve-review-link.ts";
-import { pendingReviewsUrl } from "../waiting/waiting.rules.ts";
-import { issueSubmission } from "./issue-submission.ts";
-import { prepareSubmission } from "./prepare-submission.ts";
+import { handleSubmissions, submissionProviders } from "./handle-submissions.ts";
+import { withLinkedSender } from "./sender.ts";
 
-const dependencies = [
-  providers.checkSignedCopy,
-  providers.clock,
-  providers.hasher,
-  providers.drawSubmission,
-  providers.files,
-  providers.links,
-  providers.mailer,
-  providers.nominations,
-  providers.publicUrl,
-  providers.registry,
-  providers.submissions,
-];
+const dependencies = [...submissionProviders, providers.links];
 
-/** Serves a province's submissions to a reviewer who came by the emailed link to their reviews. */
-export async function submitByLink(
+/** Serves an alliance's submissions to someone who came by the emailed link to their reviews. */
+export function submitByLink(
   deps: DepsFrom<typeof dependencies>,
   request: PageRequest & { readonly token: string },
 ): Promise<Reply> {
-  const { pageContext, token, params } = request;
-  const resolved = await resolveReviewerLink(deps, token);
-  if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
-  const held = await loadReviewingSeats(deps, resolved.link.personId);
-  const seats = held.filter(({ role }) => role === "reviewer");
-  if (seats.length === 0) throw new Forbidden("Only a province's reviewer issues its submission");
-  const handle = params["id"] === undefined ? prepareSubmission : issueSubmission;
-  const backUrl = pendingReviewsUrl(pageContext);
-  return handle(deps, { ...request, seats, through: "mailed-link", backUrl });
+  return withLinkedSender(deps, request, (sender) => handleSubmissions(deps, sender));
 }
 
 export const handler = page({
   name: "submit-by-link",
   for: "link",
+  files: true,
   run: inject(dependencies, submitByLink),
 });

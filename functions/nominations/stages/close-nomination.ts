@@ -40,11 +40,15 @@ export async function closeNomination(
     ? toClosedNomination(nomination, { ending, reason }, deps.clock.now())
     : nomination;
   const listId = ending === "decided" ? submittedListId(after) : undefined;
-  const mails = await buildMailsForOfficers(deps, after, (facts) =>
-    listId === undefined
-      ? nominationEndedMail(facts, ending, reason)
-      : listDecidedMail(facts, listId),
-  );
+  // The alliance's own decision is also the answer, which has its own email.
+  const mails =
+    after.provinceSubmission?.kind === "decision"
+      ? []
+      : await buildMailsForOfficers(deps, after, (facts) =>
+          listId === undefined
+            ? nominationEndedMail(facts, ending, reason)
+            : listDecidedMail(facts, listId),
+        );
   // A people list shares one email, so it is sent separately instead of being saved with each
   // nomination.
   const saveMailsWithChange = isClosing && listId === undefined;

@@ -2,6 +2,7 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { NominationEnding } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
+import { formatProposalOutcome } from "../dossier/submission-facts.messages.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
   nominationFactsBlock,
@@ -55,7 +56,10 @@ export const nominationEndedMail = (
   reason: string,
 ): Mail => {
   const { nomination } = facts;
-  const { subject, body, button } = endingTexts[ending];
+  const { body, button } = endingTexts[ending];
+  const { provinceSubmission } = nomination;
+  const subject =
+    formatProposalOutcome({ provinceSubmission }, "vi") ?? endingTexts[ending].subject;
   const mail = buildNominationMail(facts, ending, "end", `${subject}: ${nomination.nominee.name}`, [
     paragraph(body(nomination.decisionNumber ?? "")),
     nominationFactsBlock(facts),

@@ -1,6 +1,13 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { formatCurrentEnding, nominationMessages } from "../dossier/nomination.messages.ts";
+import {
+  formatAnswerCitation,
+  formatSubmissionName,
+  submissionFactMessages,
+} from "../dossier/submission-facts.messages.ts";
 import { traceMessages } from "./trace.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 
@@ -19,5 +26,25 @@ export const DispatchActions = ({ pageContext, nomination, holders }: Nomination
         <Button kind="secondary">{messages.reconsider}</Button>
       </form>
     </div>
+  );
+};
+
+/** Renders to whom a nomination was sent, and then what they answered. */
+export const Proposed = ({ pageContext: { language }, nomination }: NominationView) => {
+  const { provinceSubmission: submission, grantorAnswer: answer } = nomination;
+  const { grantedNext, notGrantedNext } = submissionFactMessages[language];
+  const answeredNext = answer?.award ? grantedNext : notGrantedNext;
+  return (
+    <Notice
+      kind={answer?.award ? "done" : "info"}
+      title={formatCurrentEnding(nomination, language)}
+    >
+      {answer ? (
+        <p>{formatAnswerCitation(answer, language)}.</p>
+      ) : (
+        submission && <p>{formatSubmissionName(submission, language)}.</p>
+      )}
+      <p>{answer ? answeredNext : nominationMessages[language].endedNext.proposed}</p>
+    </Notice>
   );
 };

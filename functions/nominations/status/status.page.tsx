@@ -16,7 +16,7 @@ import { awaitsDispatch } from "../../../schemas/rules/provincial.rules.ts";
 import { amendmentMessages, nominationMessages } from "../dossier/nomination.messages.ts";
 import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
 import { Fold } from "../../platform/components/fold.tsx";
-import { DispatchActions } from "./dispatch.page.tsx";
+import { DispatchActions, Proposed } from "./dispatch.page.tsx";
 
 /** Renders a nomination's status: its state, holder, due date and next stage. */
 export const StatusSummary = (view: NominationView) => {
@@ -28,7 +28,7 @@ export const StatusSummary = (view: NominationView) => {
     case "in-stage":
       return <InStage {...view} />;
     case "closed":
-      return <Closed {...view} />;
+      return view.nomination.ending === "proposed" ? <Proposed {...view} /> : <Closed {...view} />;
   }
 };
 

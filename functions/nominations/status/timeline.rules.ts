@@ -12,7 +12,11 @@ import { freezeMessages } from "../eligibility/freeze.messages.ts";
 import { writingMessages } from "../report-content/writing.messages.ts";
 import { describeFileRefusal } from "../files/refusals.messages.ts";
 import { timelineMessages } from "./timeline.messages.ts";
-import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
+import { SubmissionKind } from "../../../schemas/submissions/submission-reference.ts";
+import {
+  formatSubmissionName,
+  submissionFactMessages,
+} from "../dossier/submission-facts.messages.ts";
 import { revealsBallots } from "../evidence/stage-results.rules.ts";
 
 export type NominationTimelineEntry = {
@@ -131,11 +135,16 @@ const eventLines = (
       ? undefined
       : messages.score(facts["score"]),
     kind === "submission-issued"
-      ? submissionFactMessages[language].name(
-          facts["submissionNumber"] ?? "",
-          formatShortDate(facts["date"] ?? ""),
+      ? formatSubmissionName(
+          {
+            kind: SubmissionKind.safeParse(facts["kind"]).data,
+            number: facts["submissionNumber"] ?? "",
+            date: facts["date"] ?? "",
+          },
+          language,
         )
       : undefined,
+    facts["answerCitation"],
     facts["through"] === "mailed-link" ? submissionFactMessages[language].throughLink : undefined,
     facts["office"],
     verdict && officeMessages[language].verdicts[verdict],

@@ -1,6 +1,12 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { FileCheckResult } from "../../../schemas/files/received-file.ts";
+import type { Slot } from "../../../schemas/catalogue/documents/slots.ts";
+import {
+  awaitsAnswer,
+  type ProvinceSubmission,
+} from "../../../schemas/submissions/province-submission.ts";
+import { submissionSlots } from "../dossier/province-submission.rules.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { addCheckedFile } from "../files/files.rules.ts";
@@ -21,6 +27,7 @@ type UploadDestination = {
 export async function loadUploadDestination(
   deps: Pick<Deps, "earlierAwards" | "nominations" | "peopleLists" | "submissions">,
   id: Id,
+  slot: Slot,
 ): Promise<UploadDestination | undefined> {
   if (id.startsWith("e-")) {
     const entry = await deps.earlierAwards.find(id);
@@ -37,7 +44,8 @@ export async function loadUploadDestination(
     };
   }
   if (id.startsWith("t-")) {
-    if ((await deps.submissions.find(id))?.state !== "drawn") return undefined;
+    const submission = await deps.submissions.find(id);
+    if (!submission || !acceptsUpload(submission, slot)) return undefined;
     return {
       files: await deps.submissions.listFiles(id),
       addFile: (file, replaces) => addToSubmission(deps, file, replaces),
@@ -83,6 +91,9 @@ function addToList(
   });
 }
 
+const acceptsUpload = (submission: ProvinceSubmission, slot: Slot): boolean =>
+  slot === submissionSlots.answer ? awaitsAnswer(submission) : submission.state === "drawn";
+
 function addToSubmission(
   { submissions }: Pick<Deps, "submissions">,
   file: DossierFile,
@@ -90,11 +101,13 @@ function addToSubmission(
 ): Promise<FileCheckResult> {
   return retryOnConflict(async () => {
     const submission = await submissions.find(file.nominationId);
-    if (submission?.state !== "drawn") return { outcome: "ignored" };
+    if (!submission || !acceptsUpload(submission, file.slot)) return { outcome: "ignored" };
     const files = await submissions.listFiles(submission.id);
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
-    const toSave = enforceFileLimits(file, files, replaces);
+    // What was sent must not use up the room for the scan of an answer.
+    const counted = files.filter(({ slot }) => submission.state === "drawn" || slot === file.slot);
+    const toSave = enforceFileLimits(file, counted, replaces);
     await submissions.save(submission, insertIntoSlot(files, toSave, replaces));
     return { outcome: toSave.state };
   });

@@ -30,20 +30,21 @@ export const sanitiseFileName = (name: string): string => {
   return (shortBase === "" ? fallbackName : shortBase) + extension;
 };
 
-const extensionsByType: Readonly<Record<FileType, readonly string[]>> = {
+const extensionsByType: Readonly<Record<FileType | "zip", readonly string[]>> = {
   pdf: [".pdf"],
   docx: [".docx"],
   jpeg: [".jpg", ".jpeg"],
   png: [".png"],
   heic: [".heic", ".heif"],
   webp: [".webp"],
+  zip: [".zip"],
 };
 
 /**
  * Sanitises a file name and appends an extension that matches the content if it lacks one.
  * Operating systems open files by extension, so `bao-cao.hta` would run as a program.
  */
-export const fileNameForType = (name: string, type: FileType): string => {
+export const fileNameForType = (name: string, type: FileType | "zip"): string => {
   const clean = sanitiseFileName(name);
   const hasMatchingExtension = extensionsByType[type].some((extension) =>
     clean.toLowerCase().endsWith(extension),

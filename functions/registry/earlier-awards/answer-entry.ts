@@ -17,6 +17,7 @@ import {
   summariseEntry,
   type UnitScope,
 } from "../units/earlier-award.rules.ts";
+import { confirmOthersOfAnswer, loadGrantedTogether } from "./confirm-together.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
@@ -30,6 +31,7 @@ const dependencies = [
   providers.mailer,
   providers.publicUrl,
   providers.registry,
+  providers.submissions,
 ];
 type AnswerDeps = DepsFrom<typeof dependencies>;
 
@@ -53,7 +55,15 @@ export function answerEntry(
     const path = routes.earlierAward(entry.id);
     const actions = listEntryActions(viewer, scope, entry);
     const definition = reasonForm(pageContext.language);
-    const props = { pageContext, entry, unit: scope.unit, actions, form: definition.blank() };
+    const together = await loadGrantedTogether(deps, entry);
+    const props = {
+      pageContext,
+      entry,
+      unit: scope.unit,
+      actions,
+      together,
+      form: definition.blank(),
+    };
     if (form.has("remove")) {
       if (entry.state !== "draft")
         return htmlReply(EntryPage({ ...props, problem: "changed" }), 409);
@@ -61,7 +71,7 @@ export function answerEntry(
       return seeOther(path);
     }
     if (!form.has("action") && actions.includes("confirm")) {
-      const confirmation = confirmForm(pageContext.language).parse(form);
+      const confirmation = confirmForm(pageContext.language, together.length).parse(form);
       return htmlReply(EntryPage({ ...props, confirmation }), 422);
     }
     const move = moves.find(({ action }) => action === form.get("action"));
@@ -75,6 +85,13 @@ export function answerEntry(
       return htmlReply(EntryPage({ ...props, problem: "changed" }), 409);
     if (action === "send" && listScanPages(entry).length === 0)
       return seeOther(`${path}?said=no-scan`);
+    // This entry stands for the others in the list of waiting work, so it is confirmed last.
+    if (
+      action === "confirm" &&
+      form.get("together") === "yes" &&
+      !(await confirmOthersOfAnswer(deps, viewer, entry))
+    )
+      return seeOther(`${path}?said=more`);
     const isDuplicate = async () =>
       action === "confirm" && (await findRecordedDuplicate(deps, entry)) !== undefined;
     if (await isDuplicate()) return htmlReply(EntryPage({ ...props, problem: "duplicate" }), 409);

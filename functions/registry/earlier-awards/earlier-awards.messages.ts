@@ -78,6 +78,8 @@ export const earlierAwardMessages = defineMessages({
       "Liên minh HTX tỉnh hoặc Ban Tổ chức cán bộ sẽ đối chiếu với bản chụp. Người khai báo và người được khen thưởng không tự xác nhận.",
     confirmHint:
       "Xin đối chiếu tên, danh hiệu, năm, số, ngày và thẩm quyền của người ký với bản chụp.",
+    together: (count: number) => `Xác nhận cả ${count} khen thưởng trên, của cùng quyết định`,
+    moreToConfirm: "Đã xác nhận một phần danh sách. Xin xác nhận lần nữa cho phần còn lại.",
     compared: "Tôi đã đối chiếu với bản chụp quyết định",
     confirm: "Xác nhận đúng với quyết định",
     refuse: "Không xác nhận",
@@ -167,6 +169,8 @@ export const earlierAwardMessages = defineMessages({
       "The provincial alliance or the appraisal desk will compare it with the scan. Neither the person who entered it nor the awardee can confirm it.",
     confirmHint:
       "Compare the name, award, year, number, date and the signer’s competence with the scan.",
+    together: (count: number) => `Confirm all ${count} awards above, which share this decision`,
+    moreToConfirm: "Part of the list is confirmed. Confirm again for the rest.",
     compared: "I have compared it with the scan of the decision",
     confirm: "Confirm that it matches the decision",
     refuse: "Refuse",

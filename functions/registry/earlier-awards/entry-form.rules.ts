@@ -115,7 +115,12 @@ export const reasonForm = (language: Language) =>
     reason: field.prose({ label: earlierAwardMessages[language].reason, maxChars: 500, rows: 3 }),
   });
 
-export const confirmForm = (language: Language) =>
+/** `grantedCount` is how many awards were recorded with the entry's decision. */
+export const confirmForm = (language: Language, grantedCount = 0) =>
   defineForm(language, {
+    together: field.when(
+      grantedCount > 1,
+      field.checkbox({ label: earlierAwardMessages[language].together(grantedCount) }),
+    ),
     action: field.consent({ label: earlierAwardMessages[language].compared, value: "confirm" }),
   });

@@ -1,3 +1,5 @@
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
+import type { SubmissionAnswer } from "../../../schemas/submissions/submission-answer.ts";
 import { listScanPages } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
@@ -28,6 +30,9 @@ type Props = {
   readonly entry: EarlierAward;
   readonly unit: Organisation;
   readonly actions: readonly EntryAction[];
+  /** The awards that were recorded with the same answer, this one included. */
+  readonly together: SubmissionAnswer["outcomes"];
+  readonly hasMoreToConfirm?: boolean;
   /** The form for the reason of a refusal or a withdrawal. */
   readonly form: FormState;
   /** The form that confirms, if it was submitted unticked. */
@@ -56,6 +61,7 @@ export const EntryPage = (props: Props) => {
     >
       <FormProblems form={props.confirmation ?? form} />
       {problem && <Notice kind="problem" title={messages[problem]} />}
+      {props.hasMoreToConfirm && <Notice kind="info" title={messages.moreToConfirm} />}
       {refresh !== undefined && <Notice kind="info" title={messages.checking} />}
       <PageHead title={title} caption={messages.title} />
       <SummaryList
@@ -162,7 +168,10 @@ const Scan = ({ pageContext, entry, form, upload }: Props) => {
 
 const Actions = (props: Props) => {
   const { pageContext, entry, actions, form } = props;
-  const { confirmation = confirmForm(pageContext.language).blank() } = props;
+  const {
+    together,
+    confirmation = confirmForm(pageContext.language, together.length).blank({ together: "yes" }),
+  } = props;
   const messages = earlierAwardMessages[pageContext.language];
   const renderForm = (action: EntryAction, kind: ButtonKind, needsReason = false) => (
     <Form form={form}>
@@ -183,6 +192,15 @@ const Actions = (props: Props) => {
       )}
       {actions.includes("confirm") && (
         <Form form={confirmation}>
+          {together.length > 1 && (
+            <ol>
+              {together.map(({ name, granted }) => (
+                <li>
+                  {name}: {granted && shortAwardName(granted.award)[pageContext.language]}
+                </li>
+              ))}
+            </ol>
+          )}
           <FormFields form={confirmation} />
           <div class="acts">
             <Button>{messages.confirm}</Button>

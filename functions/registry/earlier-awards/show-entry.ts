@@ -6,6 +6,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { listEntryActions } from "../units/earlier-award.rules.ts";
+import { loadGrantedTogether } from "./confirm-together.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
 import { loadEntry } from "./load-entries.ts";
@@ -16,6 +17,7 @@ const dependencies = [
   providers.files,
   providers.publicUrl,
   providers.registry,
+  providers.submissions,
 ];
 
 /** How often the page reloads while it waits for the file check. */
@@ -39,6 +41,8 @@ export async function showEntry(
       entry,
       unit: scope.unit,
       actions: listEntryActions(viewer, scope, entry),
+      together: entry.state === "waiting" ? await loadGrantedTogether(deps, entry) : [],
+      hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
       form: reasonForm(pageContext.language).blank(),
       upload:
         isDraft && !isWaitingForCheck

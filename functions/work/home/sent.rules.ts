@@ -7,6 +7,7 @@ import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { formatDateTime, formatLongDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { formatProposalOutcome } from "../../nominations/dossier/submission-facts.messages.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { shorten } from "../row-text.rules.ts";
 import { taskMessages } from "./home.messages.ts";
@@ -47,6 +48,8 @@ export const describeSentDossiers = (
 const describeProgress = (nomination: ListedNomination, now: Instant, language: Language) => {
   const messages = taskMessages[language];
   const { ending, state, route, current } = nomination;
+  const proposal = formatProposalOutcome(nomination, language);
+  if (proposal !== undefined) return `${proposal}.`;
   if (ending !== undefined) return messages.endings[ending];
   if (isFrozen(nomination)) return messages.onHold;
   const stage = route[current]?.name;

@@ -45,7 +45,7 @@ export const PendingReviewsPage = (props: Props) => {
   const [first] = groupPendingRows(open);
   const rows = groupPendingRows([...open, ...reviews.filter((review) => !open.includes(review))]);
   const tasks = view.rows.map((task) => {
-    if (task.kind === "submission") return { ...task, href: `${linkPath}${routes.submissions()}` };
+    if (task.href?.startsWith(routes.submissions())) return { ...task, href: linkPath + task.href };
     return task.kind === "review" && first
       ? { ...task, href: `${linkPath}/${pendingRowPath(first)}` }
       : task;

@@ -75,6 +75,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
       listWork("objection", { objections }, now),
     ),
     ...listDossiers(appraised),
+    ...lists.awaitedAnswers.flatMap((awaited) => listWork("submission", awaited, now)),
     ...markCut(
       unsigned.items.flatMap((decision) => listWork("decision", { decision }, now)),
       unsigned.hasMore,

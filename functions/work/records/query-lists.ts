@@ -59,7 +59,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
       Promise.all(withRole("officer").map((seat) => queryUnit(deps, seat))),
       Promise.all(withRole("reviewer", "desk").map((seat) => nominations.listByHolder(seat))),
       Promise.all([
-        ...withRole("cluster-voter", "desk").map((seat) => queue(seat, true)),
+        ...withRole("cluster-voter", "desk", "reviewer").map((seat) => queue(seat, true)),
         ...(has("desk")
           ? [queue(signingSeat, false)]
           : withRole("cluster-voter").map((seat) =>
@@ -81,12 +81,18 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
         ? firstOf(maxRows.earlierAwards, (limit) => taskSources.listEarlierAwards("waiting", limit))
         : none,
       oversees ? taskSources.listStalls(maxRows.stalls).then(fromPage) : none,
-      // These three share one query.
+      // For the desk, these four share one query.
+      Promise.all(
+        withRole("reviewer", "desk").map((seat) =>
+          taskSources.listAwaitedAnswers(seat.organisationId),
+        ),
+      ),
       oversees ? nominations.listOpenObjections() : [],
       oversees ? taskSources.listEscalations() : [],
       has("desk") ? taskSources.listMissedDrafts() : [],
     ]);
-  const [years, seasons, unsigned, earlierAwards, stalls, objections, escalations, missed] = others;
+  const [years, seasons, unsigned, earlierAwards, stalls, awaited, ...alerts] = others;
+  const [objections, escalations, missed] = alerts;
   const room = has("reviewer")
     ? maxRows.earlierAwards
     : Math.max(0, maxRows.reviewsAndAwards - held.flatMap(({ items }) => items).length);
@@ -110,6 +116,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
       hasMore: earlierAwards.hasMore || earlierAwards.items.length > room,
     },
     stalls,
+    awaitedAnswers: awaited.flat(),
     objections,
     escalations: escalations.filter(
       ({ to }) => to !== undefined && (to === "administrator" ? oversees : has(to)),

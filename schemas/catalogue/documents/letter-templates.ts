@@ -62,3 +62,6 @@ export const returnNoticeTemplates: Readonly<
     title: "BAN TỔ CHỨC CÁN BỘ",
   },
 };
+
+/** The code of a provincial alliance's decisions. Their numbers are its own, not the national series. */
+export const provincialDecisionCode = "QĐ-LMHTX";

@@ -1,9 +1,11 @@
 import * as z from "zod";
+import { provincialDecisionCode } from "../../catalogue/documents/letter-templates.ts";
 import { ProducedDocument } from "../../documents/produced-document.ts";
 
 /** The fields that tell the data of the system's PDFs apart, in every release. */
 const DocumentData = z.object({
   issuer: z.array(z.string()),
+  code: z.string().optional(),
   number: z.unknown().optional(),
   date: z.string().nullish(),
   kind: z.string().optional(),
@@ -30,6 +32,8 @@ export const describeDocumentData = (content: unknown): ProducedDocument | undef
   const { number, date, kind, award, articles, holders, rounds } = data;
   if (rounds) return { kind: "minutes" };
   if (data.paragraphs) return { kind: "submission" };
+  // Its number would otherwise be looked up among the national decisions.
+  if (data.code === provincialDecisionCode) return { kind: "letter" };
   if (!articles && !holders)
     return { kind: letterKinds.find(([title]) => kind?.startsWith(title))?.[1] ?? "letter" };
   if (articles && number === null) return { kind: "draft" };

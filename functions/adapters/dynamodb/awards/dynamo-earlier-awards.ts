@@ -60,8 +60,10 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
 });
 
 const buildWrites = (entry: EarlierAward): TableWrite[] => {
-  const { id, organisationId, state, version, entered, sent = entered } = entry;
-  const queue = (state === "waiting" || state === "confirmed") && {
+  const { id, organisationId, state, version, source, entered, sent = entered } = entry;
+  // All provinces share the waiting queue, so a long list must not fill it.
+  const isQueued = state === "confirmed" || (state === "waiting" && source?.isFirst !== false);
+  const queue = isQueued && {
     queuePK: entryKeys.queueOfEarlierAwards(state),
     queueSK: `${sent.at}#${id}`,
   };

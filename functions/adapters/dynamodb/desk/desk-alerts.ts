@@ -7,13 +7,13 @@ const pageSize = 300;
 const Row = z.looseObject({ SK: z.string() });
 
 /**
- * Lists all open objections, missed drafts, escalations or undelivered emails, newest first. They
+ * Lists all open objections, missed drafts, escalations, awaited answers or undelivered emails, newest first. They
  * share one index partition, because the desk needs them all and one cached query usually serves them.
  */
 export async function listDeskAlerts<Schema extends z.ZodType>(
   table: WorkTable,
   schema: Schema,
-  kind: "ESCALATIONS" | "MAIL" | "MISSED-DRAFTS" | "OBJECTION#",
+  kind: "AWAITED-ANSWER" | "ESCALATIONS" | "MAIL" | "MISSED-DRAFTS" | "OBJECTION#",
 ): Promise<z.output<Schema>[]> {
   const query = {
     index: "byHolder",

@@ -11,6 +11,7 @@ import type { Clock } from "../../../ports/system.ts";
 import type { TaskSources } from "../../../ports/task-sources.ts";
 import { indexPartitions, keys } from "../keys.ts";
 import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
+import { listAwaitedAnswers } from "../nominations/dynamo-submissions.ts";
 import { dynamoSeatChanges } from "../seats/dynamo-seat-changes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { dynamoStalls } from "./dynamo-stalls.ts";
@@ -76,6 +77,7 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
       const rows = await table.queryAll(IdRow, { index: "byPlace", ...query }, limit);
       return rows.map(({ id }) => id);
     },
+    listAwaitedAnswers: (allianceId) => listAwaitedAnswers(table, allianceId),
     findSessionHead: (id) => table.get(SessionHead, keys.session(id)),
     listSilentVotes: async () =>
       (await table.get(OperationStatus, keys.operation()))?.silentVotes ?? [],

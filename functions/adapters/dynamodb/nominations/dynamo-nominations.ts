@@ -42,22 +42,18 @@ const pageSize = 50;
 
 /**
  * Builds a nomination's index keys: always by owner, and by holder, stage queue and due date while
- * it is open. One that awaits its submission is in nobody's queue of reviews.
+ * it is open. One that awaits its submission is queued with its holder's votes, not the reviews.
  */
 export const buildIndexKeys = (nomination: Nomination) => ({
   placePK: indexPartitions.placeOfOwner(nomination.ownerId),
   placeSK: `${nomination.createdAt}#${nomination.id}`,
   ...(nomination.state !== "closed" &&
-    nomination.holder &&
-    !awaitsDispatch(nomination) && {
+    nomination.holder && {
       holderPK: indexPartitions.holderOfSeat(
         awaitedSeat(nomination, nomination.holder),
-        awaitsVote(nomination),
+        awaitsVote(nomination) || awaitsDispatch(nomination),
       ),
       holderSK: buildQueueSortKey(nomination, nomination.holder),
-    }),
-  ...(nomination.state !== "closed" &&
-    nomination.holder && {
       duePK: isProvincial(nomination)
         ? indexPartitions.dueOf("PROVINCIAL-NOMINATIONS")
         : indexPartitions.dueOfNomination(nomination.id),

@@ -1,81 +1,163 @@
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { DossierFile } from "../../../../schemas/files/dossier.ts";
+import { BundlePart } from "../../../../schemas/submissions/bundle-part.ts";
 import {
+  awaitsAnswer,
   maxSubmissionEntries,
   ProvinceSubmission,
 } from "../../../../schemas/submissions/province-submission.ts";
+import {
+  AwaitedAnswer,
+  SubmissionAnswer,
+} from "../../../../schemas/submissions/submission-answer.ts";
 import { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
 import type { SubmissionStore } from "../../../ports/submissions.ts";
+import { listDeskAlerts } from "../desk/desk-alerts.ts";
 import { indexPartitions, type ItemKey } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
-const submissionKey = (id: string): ItemKey => ({ PK: `SUBMISSION#${id}`, SK: "SUBMISSION" });
-const fileKey = (id: string, fileId: string): ItemKey => ({
-  PK: `SUBMISSION#${id}`,
-  SK: `FILE#${fileId}`,
-});
+const rowKey = (id: string, SK: string): ItemKey => ({ PK: `SUBMISSION#${id}`, SK });
+const submissionKey = (id: string): ItemKey => rowKey(id, "SUBMISSION");
+const rowsOf = (id: string, prefix: string) => ({ partition: submissionKey(id).PK, prefix });
+/** An alliance numbers its decisions apart from its submissions. */
 const numberKey = ({
   allianceId,
   date,
+  kind,
   number,
-}: Pick<ProvinceSubmission, "allianceId" | "date" | "number">): ItemKey => ({
+}: Pick<ProvinceSubmission, "allianceId" | "date" | "kind" | "number">): ItemKey => ({
   PK: `SUBMISSION-NUMBERS#${allianceId}`,
-  SK: `${date.slice(0, 4)}#${number}`,
+  SK: `${kind === "decision" ? "DECISION#" : ""}${date.slice(0, 4)}#${number}`,
 });
 const alliancePartition = (allianceId: string): string => `SUBMISSIONS#${allianceId}`;
+const answersPartition = (allianceId: string): string => `ANSWERS#${allianceId}`;
+const awaitedPartition = (allianceId: string): string => `AWAITED-ANSWERS#${allianceId}`;
 
-/** Creates the DynamoDB store of provinces' submissions. Each shares a partition with its files. */
-export const dynamoSubmissions = (table: WorkTable): SubmissionStore => ({
-  find: (id) => table.get(ProvinceSubmission, submissionKey(id)),
-
-  listByAlliance: (allianceId) =>
+/** Creates the DynamoDB store of submissions. Each shares a partition with its files and answers. */
+export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
+  const listByAlliance: SubmissionStore["listByAlliance"] = (allianceId) =>
     table.queryAll(ProvinceSubmission, {
       index: "byPlace",
       partition: alliancePartition(allianceId),
       newestFirst: true,
-    }),
-
-  listFiles: async (id) => {
-    const { PK: partition, SK: prefix } = fileKey(id, "");
-    const files = await table.queryAll(DossierFile, { partition, prefix });
-    return files.sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
-  },
-
-  save: async (submission, files = []) => {
-    const { id, allianceId, createdAt, state, version } = submission;
-    const saved = { ...submission, version: version + 1 };
-    const indexKeys = state !== "replaced" && {
-      placePK: alliancePartition(allianceId),
-      placeSK: `${createdAt}#${id}`,
-    };
-    const takeNumber: TableWrite = {
-      put: { ...numberKey(submission), id },
-      when: "absent",
-    };
-    await table.write([
-      {
-        put: { ...submissionKey(id), ...indexKeys, ...saved },
-        when: version === 0 ? "absent" : { version },
-      },
-      ...(state === "issuing" ? [takeNumber] : []),
-      ...files.map((file): TableWrite => ({
-        put: { ...fileKey(id, file.id), ...file },
-      })),
-    ]);
-    return saved;
-  },
-
-  isNumberTaken: async (number) => {
-    const holder = await table.get(ProvinceSubmission.pick({ id: true }), numberKey(number));
-    return holder !== undefined && holder.id !== number.id;
-  },
-
-  listUnsubmitted: (allianceId, cursor) =>
-    table.query(UnsubmittedNomination, {
+    });
+  const listAnswersByDate: SubmissionStore["listAnswersByDate"] = (allianceId, from, until) =>
+    table.queryAll(SubmissionAnswer, {
       index: "byPlace",
-      partition: indexPartitions.placeOfUnsubmitted(allianceId),
-      projection: Object.keys(UnsubmittedNomination.shape),
-      limit: maxSubmissionEntries,
-      cursor,
-    }),
+      partition: answersPartition(allianceId),
+      prefix: from,
+      throughPrefix: until,
+    });
+  return {
+    find: (id) => table.get(ProvinceSubmission, submissionKey(id)),
+    listByAlliance,
+    listAnswersByDate,
+
+    listSentForYear: async (allianceId, year) => {
+      const [submissions, answers] = await Promise.all([
+        listByAlliance(allianceId),
+        // An award may be decided before its year, or years after it.
+        listAnswersByDate(allianceId, `${year - 1}-01-01`, "9999-12-31"),
+      ]);
+      return submissions
+        .filter((submission) => submission.year === year && submission.issue !== undefined)
+        .toReversed()
+        .map((submission) => ({
+          submission,
+          answers: answers.filter(({ submissionId }) => submissionId === submission.id),
+        }));
+    },
+
+    listFiles: async (id) => {
+      const files = await table.queryAll(DossierFile, rowsOf(id, "FILE#"));
+      return files.sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
+    },
+    listAnswers: async (id) => {
+      const answers = await table.queryAll(SubmissionAnswer, rowsOf(id, "ANSWER#"));
+      return answers.sort((a, b) => a.recorded.at.localeCompare(b.recorded.at));
+    },
+    findAnswer: (id, answerId) => table.get(SubmissionAnswer, rowKey(id, `ANSWER#${answerId}`)),
+    finishAnswer: (answer) => table.write([buildAnswerWrite({ ...answer, state: "recorded" })]),
+
+    listBundleParts: async (id) =>
+      (await table.queryAll(BundlePart, rowsOf(id, "BUNDLE#"))).sort((a, b) => a.number - b.number),
+    saveBundlePart: (id, part) =>
+      table.write([{ put: { ...rowKey(id, `BUNDLE#${part.number}`), ...part } }]),
+
+    save: async (submission, files = [], answer) => {
+      const { id, allianceId, createdAt, state, version } = submission;
+      const saved = { ...submission, version: version + 1 };
+      const indexKeys = state !== "replaced" && {
+        placePK: alliancePartition(allianceId),
+        placeSK: `${createdAt}#${id}`,
+      };
+      const takeNumber: TableWrite = {
+        put: { ...numberKey(submission), id },
+        when: "absent",
+      };
+      await table.write([
+        {
+          put: { ...submissionKey(id), ...indexKeys, ...saved },
+          when: version === 0 ? "absent" : { version },
+        },
+        ...(state === "issuing" ? [takeNumber] : []),
+        ...buildAwaitedWrites(submission),
+        ...(answer ? [buildAnswerWrite(answer)] : []),
+        ...files.map((file): TableWrite => ({
+          put: { ...rowKey(id, `FILE#${file.id}`), ...file },
+        })),
+      ]);
+      return saved;
+    },
+
+    isNumberTaken: async (number) => {
+      const holder = await table.get(ProvinceSubmission.pick({ id: true }), numberKey(number));
+      return holder !== undefined && holder.id !== number.id;
+    },
+
+    listUnsubmitted: (allianceId, cursor) =>
+      table.query(UnsubmittedNomination, {
+        index: "byPlace",
+        partition: indexPartitions.placeOfUnsubmitted(allianceId),
+        projection: Object.keys(UnsubmittedNomination.shape),
+        limit: maxSubmissionEntries,
+        cursor,
+      }),
+  };
+};
+
+const buildAnswerWrite = (answer: SubmissionAnswer): TableWrite => ({
+  put: {
+    ...rowKey(answer.submissionId, `ANSWER#${answer.id}`),
+    placePK: answersPartition(answer.allianceId),
+    placeSK: `${answer.date}#${answer.id}`,
+    ...answer,
+  },
 });
+
+/** A small row, so that a home page does not read the submission's entries. */
+function buildAwaitedWrites(submission: ProvinceSubmission): TableWrite[] {
+  const { id, allianceId, addressee, number, issue, state } = submission;
+  if (addressee === undefined || !issue || state !== "issued") return [];
+  const isDesk = allianceId === nationalAllianceId;
+  const indexKeys = awaitsAnswer(submission) && {
+    holderPK: isDesk ? indexPartitions.holderOfDeskAlerts() : awaitedPartition(allianceId),
+    // Sorts among the desk's alerts where many bounces cannot hide it.
+    holderSK: `NOTED#${issue.at}#${id}`,
+  };
+  const awaited: AwaitedAnswer = { id, allianceId, addressee, number, since: issue.at };
+  return [{ put: { ...rowKey(id, "AWAITED-ANSWER"), ...indexKeys, ...awaited } }];
+}
+
+const maxAwaitedAnswers = 20;
+
+/** The desk's rows come with its other alerts, at no further request. */
+export const listAwaitedAnswers = (table: WorkTable, allianceId: string) =>
+  allianceId === nationalAllianceId
+    ? listDeskAlerts(table, AwaitedAnswer, "AWAITED-ANSWER")
+    : table.queryAll(
+        AwaitedAnswer,
+        { index: "byHolder", partition: awaitedPartition(allianceId), newestFirst: true },
+        maxAwaitedAnswers,
+      );

@@ -29,7 +29,7 @@ export const drawSubmission = async (
 export const uploadForSubmission = async (
   reviewer: SimulatedBrowser,
   page: BrowserPage,
-  slot: "submission-letter" | "minutes",
+  slot: "submission-letter" | "minutes" | "evidence",
   file: Parameters<SimulatedBrowser["upload"]>[1],
 ): Promise<BrowserPage> => {
   const form = page.forms.find(({ fields }) => fields.get("key")?.includes(`/${slot}/`));
@@ -63,16 +63,57 @@ export const issueSubmissionByMail = async (
     input.list === undefined ? listUrl : `${listUrl}?${new URLSearchParams(input.list).toString()}`,
     input,
   );
+  await sendAsScan(reviewer, page);
+};
+
+/** Uploads a sample scan of a drawn submission or decision, sends it, and returns its page. */
+export const sendAsScan = async (
+  reviewer: SimulatedBrowser,
+  page: BrowserPage,
+): Promise<BrowserPage> => {
   const drawn = page.links.find(({ href }) => href.endsWith("?file=drawn"));
   // A scenario that starts again finds it already sent.
-  if (!drawn) return;
+  if (!drawn) return page;
   const uploaded = await uploadForSubmission(reviewer, page, "submission-letter", {
-    fileName: `Tờ trình số ${input.number} - bản quét mẫu.pdf`,
+    fileName: `${/^\D*\d+/u.exec(page.title)?.[0]} - bản quét mẫu.pdf`,
     mediaType: "application/pdf",
     bytes: await stampAsSample(await reviewer.download(drawn.href)),
   });
   const sent = await sendSubmission(reviewer, uploaded, "scan");
   if (sent.status !== 200) throw new Error(`Sending the submission failed: ${sent.text}`);
+  return sent;
+};
+
+/** Packs the parts of a sent proposal's bundle that are still missing, and returns all their URLs. */
+export const packBundle = async (
+  reviewer: SimulatedBrowser,
+  page: BrowserPage,
+): Promise<string[]> => {
+  const form = page.forms.find(({ fields }) => fields.has("part"));
+  if (!form) return page.links.map(({ href }) => href).filter((url) => url.includes("=bundle-"));
+  const packed = await reviewer.send(page, (one) => one === form);
+  if (packed.status !== 200) throw new Error(`Packing the bundle failed: ${packed.text}`);
+  return packBundle(reviewer, packed);
+};
+
+/** `granted` and `refused` hold nomination ids, and `award-{id}` another award than proposed. */
+type AnswerInput = Readonly<Record<string, string | readonly string[]>> &
+  Readonly<Record<"date" | "number", string>>;
+
+/** Uploads a sample scan of a grantor's answer to a sent proposal, and records the answer. */
+export const recordAnswer = async (
+  reviewer: SimulatedBrowser,
+  page: BrowserPage,
+  answer: AnswerInput,
+): Promise<BrowserPage> => {
+  const blank = await PDFDocument.create({ updateMetadata: false });
+  blank.addPage();
+  const uploaded = await uploadForSubmission(reviewer, page, "evidence", {
+    fileName: "Văn bản trả lời - bản quét mẫu.pdf",
+    mediaType: "application/pdf",
+    bytes: await stampAsSample(await blank.save()),
+  });
+  return reviewer.send(uploaded, ({ fields }) => fields.has("issuer"), answer);
 };
 
 /** Stands in for printing, signing and scanning: marks the first page as a sample. */

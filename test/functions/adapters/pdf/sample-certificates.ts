@@ -1,7 +1,7 @@
 import {
   certificateHeadline,
   certificateMessages,
-} from "../../../../functions/decisions/document/certificates-document.rules.ts";
+} from "../../../../functions/nominations/letters/certificate.rules.ts";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
 import { CertificatesDocument } from "../../../../schemas/documents/certificate-document.ts";
 import { vietnameseLetters } from "./sample-decisions.ts";

@@ -1,0 +1,51 @@
+import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
+import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
+import { normalisePersonName, stripTitles } from "../../../schemas/values/normalise-text.ts";
+
+/**
+ * Puts "Ông" or "Bà" before a person's name. If the nominator chose neither, the middle names "Văn"
+ * and "Thị" decide; any other name gets both, as on a preprinted certificate.
+ */
+export function addressHolder(
+  name: string,
+  nominee: Pick<Nominee, "kind" | "salutation"> | undefined,
+): string {
+  const isAddressed = /^(?:ông|bà)[ :/]/iu.test(name) && stripTitles(name) !== name;
+  if (nominee?.kind !== "individual" || isAddressed) return name;
+  const middleNames = normalisePersonName(name).split(" ").slice(1, -1);
+  const inferred = middleNames.includes("thị")
+    ? "Bà"
+    : middleNames[0] === "văn"
+      ? "Ông"
+      : "Ông (Bà)";
+  return `${nominee.salutation ?? inferred} ${name}`;
+}
+
+/**
+ * Returns the headline wording of an award's certificate, following the templates of Nghị định
+ * 98/2023/NĐ-CP (before 2024: Nghị định 85/2014/NĐ-CP).
+ */
+export const certificateHeadline = (
+  award: AwardCode,
+  name: string = getAward(award).name.vi,
+): Pick<CertificatesDocument, "act" | "award" | "inscription"> => {
+  const { conferred } = getAward(award);
+  if (conferred === "title") {
+    return { act: "TẶNG DANH HIỆU", award: name.toLocaleUpperCase("vi") };
+  }
+  const { as, inscription } = conferred;
+  return {
+    act: "TẶNG",
+    award: as.toLocaleUpperCase("vi"),
+    ...(inscription !== undefined && { inscription }),
+  };
+};
+
+/** Fixed text of a certificate. Always Vietnamese, regardless of the page language. */
+export const certificateMessages = {
+  title: (award: string, number: string) => `${award} theo Quyết định số ${number}`,
+  decision: "Quyết định số",
+  roll: "Số vào sổ vàng:",
+  sample: "BẢN MẪU: con dấu và chữ ký trên bản in này là mẫu, không có giá trị pháp lý.",
+} as const;

@@ -1,0 +1,117 @@
+import {
+  type AwardCode,
+  awardCodes,
+  getAward,
+  shortAwardName,
+} from "../../../../schemas/catalogue/awards.ts";
+import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import type {
+  ProvinceSubmission,
+  SubmissionEntry,
+} from "../../../../schemas/submissions/province-submission.ts";
+import type { SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
+import { normaliseForSearch } from "../../../../schemas/values/normalise-text.ts";
+import type { FieldDefinition } from "../../../platform/forms/field-types.rules.ts";
+import { field } from "../../../platform/forms/field.rules.ts";
+import { defineForm } from "../../../platform/forms/form.rules.ts";
+import { getSubmissionKind } from "../../dossier/province-submission.rules.ts";
+import { answerMessages } from "./answers.messages.ts";
+
+/** Names an entry in forms. */
+export const entryKey = ({ nominationId }: SubmissionEntry, index: number): string =>
+  nominationId ?? String(index + 1);
+
+export const otherAwardField = (key: string) => `award-${key}` as const;
+
+/** An entry, by its index, and the award that it was granted. Without `award` it was refused. */
+export type Outcome = { readonly entry: number; readonly award: AwardCode | undefined };
+
+/** The form that records one answering document. It accepts every entry, answered or not. */
+export function answerForm(language: Language, submission: ProvinceSubmission, today: LocalDate) {
+  const messages = answerMessages[language];
+  const options = submission.entries.map((entry, index) => ({
+    value: entryKey(entry, index),
+    label: labelNominee({ name: entry.name, position: entry.nominee?.namesake }),
+    hint: entry.award && shortAwardName(entry.award)[language],
+  }));
+  const names = (label: string, hint?: string): FieldDefinition<readonly string[]> => {
+    const { control, read } = field.checkboxes({ label, options, ...(hint && { hint }) });
+    return {
+      control,
+      read: (...args) => {
+        const result = read(...args);
+        if (!("error" in result)) return result;
+        return result.isEmpty === true ? { value: [] } : { error: messages.notProposed };
+      },
+    };
+  };
+  const otherAwards: Record<`award-${string}`, FieldDefinition<AwardCode | undefined>> = {};
+  for (const [index, entry] of submission.entries.entries())
+    otherAwards[otherAwardField(entryKey(entry, index))] = field.optional(
+      field.choice({
+        label: options[index]?.label ?? entry.name,
+        as: "select",
+        options: listOtherAwards(entry).map((value) => ({
+          value,
+          label: shortAwardName(value)[language],
+        })),
+      }),
+    );
+  const facts = {
+    number: field.line({
+      label: messages.number,
+      hint: messages.numberHint,
+      error: messages.numberError,
+      maxChars: 60,
+      width: "medium",
+      schema: { safeParse: (text) => ({ success: /\d/u.test(text) }) },
+    }),
+    date: field.date({ label: messages.date, min: submission.date, max: today }),
+    issuer: field.line({ label: messages.issuer, maxChars: 200 }),
+    granted: names(messages.granted, messages.grantedHint),
+    refused: names(messages.refused),
+  };
+  const fields: typeof facts & typeof otherAwards = Object.assign(facts, otherAwards);
+  return defineForm(language, fields, (values) => {
+    const { granted = [], refused = [] } = values;
+    const twice = options.find(({ value }) => granted.includes(value) && refused.includes(value));
+    const unticked = options.filter(
+      ({ value }) => values[otherAwardField(value)] !== undefined && !granted.includes(value),
+    );
+    return {
+      ...Object.fromEntries(
+        unticked.map(({ value, label }) => [otherAwardField(value), messages.notTicked(label)]),
+      ),
+      granted: values.refused?.length === 0 && granted.length === 0 && messages.nobody,
+      refused: twice && messages.both(twice.label),
+    };
+  });
+}
+
+const listOtherAwards = ({ award, nominee }: SubmissionEntry): AwardCode[] =>
+  awardCodes.filter(
+    (code) =>
+      code !== award &&
+      getSubmissionKind(code) === "proposal" &&
+      getAward(code).for.some((kind) => kind === nominee?.kind),
+  );
+
+type AnswerValues = NonNullable<ReturnType<ReturnType<typeof answerForm>["parse"]>["values"]>;
+
+export const listOutcomes = ({ entries }: ProvinceSubmission, values: AnswerValues): Outcome[] =>
+  entries.flatMap((entry, index): Outcome[] => {
+    const key = entryKey(entry, index);
+    if (values.granted.includes(key))
+      return [{ entry: index, award: values[otherAwardField(key)] ?? entry.award }];
+    return values.refused.includes(key) ? [{ entry: index, award: undefined }] : [];
+  });
+
+type Numbered = Pick<SubmissionAnswer, "date" | "number">;
+
+/** `0614/qd-ubnd` is `614/QĐ-UBND`. Numbers start again each year. */
+export function hasSameNumber(answer: Numbered, other: Numbered): boolean {
+  const toKey = ({ number, date }: Numbered) =>
+    `${date.slice(0, 4)} ${normaliseForSearch(number).replaceAll(/^\D*0*|\s/gu, "")}`;
+  return toKey(answer) === toKey(other);
+}

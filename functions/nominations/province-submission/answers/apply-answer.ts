@@ -1,0 +1,139 @@
+import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
+import type { Actor } from "../../../../schemas/nominations/event.ts";
+import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
+import type { SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { buildMailsForOfficers } from "../../dossier/recipients.ts";
+import { formatAnswerCitation } from "../../dossier/submission-facts.messages.ts";
+import type { Outcome } from "./answer-form.rules.ts";
+import { grantorAnswerMail } from "./answer.mails.ts";
+
+export type AnswerDeps = Pick<
+  Deps,
+  | "clock"
+  | "earlierAwards"
+  | "hasher"
+  | "mailer"
+  | "nominations"
+  | "publicUrl"
+  | "registry"
+  | "submissions"
+>;
+
+type NewAnswer = Pick<SubmissionAnswer, "date" | "issuer" | "number"> & {
+  readonly scan: readonly AcceptedFile[];
+  readonly outcomes: readonly Outcome[];
+  readonly actor: Actor;
+};
+
+/** Builds an answer's record. Its ids follow from the submission's version, so a repeat gets the same. */
+export async function buildAnswer(
+  { clock, hasher, registry }: AnswerDeps,
+  submission: ProvinceSubmission,
+  { actor, outcomes, scan, ...citation }: NewAnswer,
+): Promise<SubmissionAnswer> {
+  const by = actor.kind === "person" ? await registry.findPerson(actor.personId) : undefined;
+  if (!by) throw new NotFound(`Nobody in the registry records the answer to ${submission.id}`);
+  const id = `a-${hasher(`${submission.id} ${submission.version}`).slice(0, 16)}`;
+  return {
+    ...citation,
+    id,
+    submissionId: submission.id,
+    allianceId: submission.allianceId,
+    // Every history lookup of a unit reads these pages with its entry.
+    scan: scan.map(({ thumbnail: _thumbnail, ...page }) => page),
+    outcomes: outcomes.map(({ entry, award }) => {
+      const { name, nominee } = getEntry(submission, entry);
+      const earlierAwardId = `e-${hasher(`${id} ${entry}`).slice(0, 16)}`;
+      const granted = award && { granted: { award, earlierAwardId } };
+      return { entry, name, nomineeKind: nominee.kind, ...granted };
+    }),
+    recorded: { by, as: actor, at: clock.now() },
+    state: "recording",
+  };
+}
+
+function getEntry({ id, entries, year }: ProvinceSubmission, index: number) {
+  const entry = entries[index];
+  if (!entry?.nominee || year === undefined)
+    throw new NotFound(`Submission ${id} has no entry ${index} that can be answered`);
+  return { ...entry, nominee: entry.nominee, year };
+}
+
+/** Enters a saved answer in the units' histories and on the nominations, with emails. Idempotent. */
+export async function applyAnswer(
+  deps: AnswerDeps,
+  submission: ProvinceSubmission,
+  answer: SubmissionAnswer,
+): Promise<void> {
+  if (answer.state === "recorded") return;
+  await mapInBatches(answer.outcomes, async (outcome) => {
+    await enterInHistory(deps, submission, answer, outcome);
+    await recordOnNomination(deps, submission, answer, outcome);
+  });
+  await deps.submissions.finishAnswer(answer);
+}
+
+type StoredOutcome = SubmissionAnswer["outcomes"][number];
+
+/** The seat log records the confirmation only: its changes are serialised across all provinces. */
+const enterInHistory = (
+  { earlierAwards }: AnswerDeps,
+  submission: ProvinceSubmission,
+  { id: answerId, number, date, issuer, scan, outcomes, recorded }: SubmissionAnswer,
+  outcome: StoredOutcome,
+) =>
+  retryOnConflict(async () => {
+    const { granted } = outcome;
+    if (!granted || (await earlierAwards.find(granted.earlierAwardId))) return;
+    const { name, nominee, year } = getEntry(submission, outcome.entry);
+    const isFirst = outcome === outcomes.find((other) => other.granted);
+    await earlierAwards.save({
+      id: granted.earlierAwardId,
+      organisationId: nominee.organisationId,
+      nomineeKind: nominee.kind,
+      nominee: name,
+      ...(nominee.namesake !== undefined && { namesake: nominee.namesake }),
+      award: granted.award,
+      year,
+      number,
+      date,
+      issuer,
+      files: scan,
+      state: "waiting",
+      source: { submissionId: submission.id, answerId, isFirst },
+      entered: { by: recorded.by, at: recorded.at },
+      version: 0,
+    });
+  });
+
+const recordOnNomination = (
+  deps: AnswerDeps,
+  submission: ProvinceSubmission,
+  { id, number, date, issuer, recorded }: SubmissionAnswer,
+  { entry, granted }: StoredOutcome,
+) =>
+  retryOnConflict(async () => {
+    const { nominationId } = getEntry(submission, entry);
+    const before =
+      nominationId === undefined ? undefined : await deps.nominations.find(nominationId);
+    if (before?.provinceSubmission?.id !== submission.id || before.grantorAnswer) return;
+    const at = deps.clock.now();
+    const award = granted && { award: granted.award };
+    const grantorAnswer = { number, date, issuer, ...award };
+    const after = { ...before, grantorAnswer, updatedAt: at };
+    const mails = await buildMailsForOfficers(deps, after, (context) =>
+      grantorAnswerMail(context, grantorAnswer, id),
+    );
+    const facts = { answerCitation: formatAnswerCitation(grantorAnswer, "vi"), ...award };
+    await deps.nominations.save({
+      before,
+      after,
+      events: [{ kind: granted ? "granted" : "not-granted", at, actor: recorded.as, facts }],
+      mails,
+    });
+    await deps.mailer.sendQueued(...mails);
+  });

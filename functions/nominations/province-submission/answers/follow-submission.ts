@@ -1,0 +1,103 @@
+import type { DossierFile } from "../../../../schemas/files/dossier.ts";
+import {
+  awaitsAnswer,
+  type ProvinceSubmission,
+} from "../../../../schemas/submissions/province-submission.ts";
+import type { SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { withErrors } from "../../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { actorFromSeat } from "../../../platform/pure/permissions.ts";
+import { htmlReply, type Reply, seeOther } from "../../../platform/reply.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { submissionSlots, uploadsOfPart } from "../../dossier/province-submission.rules.ts";
+import { getUploadStatus, uploadReturnQuery } from "../../files/files.rules.ts";
+import type { SenderRequest, SenderSeat } from "../sender.ts";
+import { answerForm, hasSameNumber, listOutcomes, type Outcome } from "./answer-form.rules.ts";
+import { answerMessages } from "./answers.messages.ts";
+import { type AnswerDeps, applyAnswer, buildAnswer } from "./apply-answer.ts";
+import { type AnswerFormProps, SettledSubmissionPage } from "./settled-submission.page.tsx";
+
+type Settled = {
+  readonly submission: ProvinceSubmission;
+  readonly files: readonly DossierFile[];
+  readonly seat: SenderSeat;
+};
+
+/**
+ * Shows a submission that can no longer be changed, and records an answer (`number`) to a proposal.
+ * Any POST also finishes an interrupted recording.
+ */
+export async function followSubmission(
+  deps: AnswerDeps & Pick<Deps, "files">,
+  { pageContext, method, query, form: posted }: SenderRequest,
+  { submission, files, seat }: Settled,
+): Promise<Reply> {
+  const { id, kind, addressee } = submission;
+  const path = pagePathname(pageContext);
+  const [answers, parts] = await Promise.all([
+    kind ? deps.submissions.listAnswers(id) : [],
+    kind === "proposal" ? deps.submissions.listBundleParts(id) : [],
+  ]);
+  const show = async (state?: Pick<AnswerFormProps, "form" | "scanError">, status = 200) => {
+    const returnTo = `${deps.publicUrl}${path}?${uploadReturnQuery(submissionSlots.answer, files)}`;
+    const answering = state && {
+      ...state,
+      uploadStatus: getUploadStatus(query, files),
+      uploadForm: await deps.files.createUploadForm(id, submissionSlots.answer, returnTo),
+    };
+    const props = { pageContext, submission, files, answers, parts, answering };
+    return htmlReply(SettledSubmissionPage(props), status);
+  };
+  const definition = () =>
+    answerForm(pageContext.language, submission, toLocalDate(deps.clock.now()));
+  if (method === "GET")
+    return show(
+      awaitsAnswer(submission) ? { form: definition().blank({ issuer: addressee }) } : undefined,
+    );
+
+  for (const answer of answers) await applyAnswer(deps, submission, answer);
+  if (kind !== "proposal" || submission.state !== "issued" || !posted.has("number"))
+    return seeOther(path);
+  const messages = answerMessages[pageContext.language];
+  const form = definition().parse(posted);
+  if (!form.values) return show({ form }, form.status);
+  const { number, date, issuer } = form.values;
+  const outcomes = listOutcomes(submission, form.values);
+  const sameNumber = answers.find((answer) => hasSameNumber(answer, { number, date }));
+  if (sameNumber?.date === date && hasOutcomes(sameNumber, outcomes)) return seeOther(path);
+  const answered = answers
+    .flatMap((answer) => answer.outcomes)
+    .find((earlier) => outcomes.some(({ entry }) => entry === earlier.entry));
+  const checked = withErrors(form, {
+    number: sameNumber && messages.numberTaken,
+    granted: answered && messages.answered(answered.name),
+  });
+  const scan = uploadsOfPart(files, "answer");
+  const hasWordFile = scan.some(({ type }) => type === "docx");
+  const scanError = scan.length === 0 ? messages.noScan : hasWordFile && messages.notAScan;
+  if (checked.errors.length > 0 || scanError) return show({ form: checked, scanError }, 422);
+
+  const actor = actorFromSeat(seat);
+  const answer = await buildAnswer(deps, submission, {
+    number,
+    date,
+    issuer,
+    scan,
+    outcomes,
+    actor,
+  });
+  const answeredEntries = (submission.answeredEntries ?? 0) + outcomes.length;
+  // The answer keeps its scan, and the slot is emptied for the next one.
+  const emptied = scan.map((page) => ({ ...page, removed: true }));
+  await deps.submissions.save({ ...submission, answeredEntries }, emptied, answer);
+  await applyAnswer(deps, submission, answer);
+  return seeOther(`${path}#answers`);
+}
+
+const hasOutcomes = ({ outcomes: stored }: SubmissionAnswer, outcomes: readonly Outcome[]) =>
+  stored.length === outcomes.length &&
+  stored.every(
+    ({ entry, granted }, index) =>
+      entry === outcomes[index]?.entry && granted?.award === outcomes[index].award,
+  );

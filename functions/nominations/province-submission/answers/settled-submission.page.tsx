@@ -1,0 +1,230 @@
+import { getAward } from "../../../../schemas/catalogue/awards.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import type { BundlePart } from "../../../../schemas/submissions/bundle-part.ts";
+import type { SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
+import { formatDateTime, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { FileList, FileRow } from "../../../platform/components/documents/file-list.tsx";
+import { Fold } from "../../../platform/components/fold.tsx";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../../platform/components/forms/field.tsx";
+import type { PresignedUploadForm } from "../../../platform/components/forms/upload-form.tsx";
+import { PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { Form, FormField, FormFields } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { SignatureFacts } from "../../dossier-view/dossier-parts.page.tsx";
+import { submissionFactMessages } from "../../dossier/submission-facts.messages.ts";
+import type { UploadStatus } from "../../files/files.rules.ts";
+import { getSubmissionMessages } from "../submission.messages.ts";
+import {
+  CertificatesLink,
+  Files,
+  refusalErrors,
+  SubmissionLayout,
+  type SubmissionProps,
+  Summary,
+  titleOf,
+  Uploads,
+} from "../submission.page.tsx";
+import { type answerForm, entryKey, otherAwardField } from "./answer-form.rules.ts";
+import { answerMessages } from "./answers.messages.ts";
+
+export type AnswerFormProps = {
+  readonly form: StateOf<typeof answerForm>;
+  readonly scanError?: string | false;
+  readonly uploadStatus: UploadStatus | undefined;
+  readonly uploadForm: PresignedUploadForm;
+};
+
+type Props = SubmissionProps & {
+  readonly answers: readonly SubmissionAnswer[];
+  readonly parts: readonly BundlePart[];
+  readonly answering: AnswerFormProps | undefined;
+};
+
+/** Renders a submission that can no longer be changed: sent, being sent, or replaced. */
+export const SettledSubmissionPage = (props: Props) => {
+  const { pageContext, submission, answers, answering } = props;
+  const { language } = pageContext;
+  const { issue, state, kind } = submission;
+  const facts = submissionFactMessages[language];
+  const scanErrors = [
+    ...(answering?.scanError ? [{ field: "answer-file", message: answering.scanError }] : []),
+    ...(answering ? refusalErrors(props, "answer") : []),
+  ];
+  return (
+    <SubmissionLayout
+      {...props}
+      hasUploads={answering !== undefined}
+      uploadStatus={answering?.uploadStatus}
+      errors={[...scanErrors, ...(answering?.form.errors ?? [])]}
+    >
+      <PageHead title={titleOf(props)} caption={submission.issuer} />
+      <StateNotice {...props} />
+      <Summary {...props} />
+      {issue && (
+        <>
+          <h2>{getSubmissionMessages(language, kind).issue.signedCopy}</h2>
+          <Files {...props} part="signed" />
+          <SignatureFacts certificates={issue.certificates} />
+          <CertificatesLink {...props} />
+          {issue.minutes.length > 0 && <h2>{facts.minutes}</h2>}
+          <Files {...props} part="minutes" />
+        </>
+      )}
+      {kind === "proposal" && state === "issued" && <Bundle {...props} />}
+      {kind === "proposal" && answers.length > 0 && <Answers {...props} />}
+      {answering && <AnswerForm {...props} {...answering} scanErrors={scanErrors} />}
+    </SubmissionLayout>
+  );
+};
+
+const StateNotice = ({ pageContext, submission, answers }: Props) => {
+  const { language } = pageContext;
+  const { issue, state, kind, addressee } = submission;
+  const messages = getSubmissionMessages(language, kind).issue;
+  if (!issue)
+    return (
+      <Notice kind="warning" title={messages.replacedTitle}>
+        <p>{messages.replaced}</p>
+      </Notice>
+    );
+  if (state === "issuing" || answers.some((answer) => answer.state === "recording"))
+    return (
+      <Notice kind="warning" title={messages.partTitle}>
+        <p>{messages.part}</p>
+        <form method="post" action={pagePathname(pageContext)}>
+          <CsrfField />
+          <Button>{messages.partAct}</Button>
+        </form>
+      </Notice>
+    );
+  const at = formatDateTime(issue.at, language);
+  return (
+    <Notice kind="done" title={messages.doneTitle}>
+      <p>
+        {addressee === undefined || answers.length > 0
+          ? messages.done(at)
+          : answerMessages[language].sent(at, addressee)}
+      </p>
+      {kind === "decision" && <p>{answerMessages[language].secondPerson}</p>}
+      {issue.through === "mailed-link" && <p>{submissionFactMessages[language].throughLink}</p>}
+    </Notice>
+  );
+};
+
+const Bundle = ({ pageContext, submission: { id }, parts }: Props) => {
+  const messages = answerMessages[pageContext.language];
+  const path = pagePathname(pageContext);
+  const last = parts.at(-1);
+  const isWhole = parts.length === 1 && !last?.next;
+  return (
+    <section aria-labelledby="bundle">
+      <h2 id="bundle">{messages.bundle}</h2>
+      <p>{messages.bundleLead}</p>
+      {last && (
+        <FileList>
+          {parts.map(({ number, size }) => (
+            <FileRow
+              name={isWhole ? messages.whole : messages.part(number)}
+              href={`${path}?file=bundle-${number}`}
+              bytes={size}
+            />
+          ))}
+        </FileList>
+      )}
+      {(!last || last.next) && (
+        <form
+          method="post"
+          action={path.replace(routes.submission(id), routes.submissionBundle(id))}
+        >
+          <CsrfField />
+          <input type="hidden" name="part" value={parts.length + 1} />
+          {last && <p>{messages.incomplete}</p>}
+          <Button kind="secondary">
+            {last ? messages.packNext(parts.length + 1) : messages.pack}
+          </Button>
+        </form>
+      )}
+    </section>
+  );
+};
+
+const Answers = ({ pageContext, answers }: Props) => {
+  const { language } = pageContext;
+  const messages = answerMessages[language];
+  return (
+    <section aria-labelledby="answers">
+      <h2 id="answers">{messages.answers}</h2>
+      <p>{messages.secondPerson}</p>
+      {answers.map(({ number, date, issuer, scan, outcomes, recorded }) => {
+        const grantedCount = outcomes.filter(({ granted }) => granted).length;
+        return (
+          <Fold
+            title={messages.answer(number, formatShortDate(date))}
+            result={messages.summary(grantedCount, outcomes.length - grantedCount)}
+          >
+            <p>{messages.recordedBy(issuer, recorded.by.name)}</p>
+            <FileList>
+              {scan.map(({ id, name, size }) => (
+                <FileRow
+                  name={name}
+                  href={`${pagePathname(pageContext)}?file=${id}`}
+                  bytes={size}
+                />
+              ))}
+            </FileList>
+            <ol>
+              {outcomes.map(({ name, granted }) => (
+                <li>
+                  {name}: {granted ? getAward(granted.award).name[language] : messages.notGranted}
+                </li>
+              ))}
+            </ol>
+          </Fold>
+        );
+      })}
+    </section>
+  );
+};
+
+const AnswerForm = (
+  props: Props & AnswerFormProps & { readonly scanErrors: ReturnType<typeof refusalErrors> },
+) => {
+  const { pageContext, submission, answers, form } = props;
+  const messages = answerMessages[pageContext.language];
+  const answered = new Set(answers.flatMap(({ outcomes }) => outcomes.map(({ entry }) => entry)));
+  const keys = submission.entries.map(entryKey);
+  const omit = keys.filter((_, index) => answered.has(index));
+  const awardFields = keys.filter((_, index) => !answered.has(index)).map(otherAwardField);
+  return (
+    <>
+      <h2>{messages.record}</h2>
+      <p>{messages.left(awardFields.length)}</p>
+      <Uploads
+        {...props}
+        part="answer"
+        texts={{ title: messages.scan, lead: messages.scanLead, act: messages.scanAct }}
+        errors={props.scanErrors}
+      />
+      <h2>{messages.facts}</h2>
+      <Form form={form} draftChoices>
+        <FormFields form={form} names={["number", "date", "issuer"]} />
+        <FormField form={form} name="granted" omit={omit} />
+        <details open={awardFields.some((name) => form.input.get(name))}>
+          <summary>{messages.otherAward}</summary>
+          <FormFields form={form} names={awardFields} />
+        </details>
+        <details open={form.input.has("refused")}>
+          <summary>{messages.refused}</summary>
+          <FormField form={form} name="refused" omit={omit} />
+        </details>
+        <p>{messages.consequence}</p>
+        <div class="acts">
+          <Button>{messages.act}</Button>
+        </div>
+      </Form>
+    </>
+  );
+};

@@ -1,0 +1,95 @@
+import type { Nominee } from "../../../../schemas/nominations/nomination.ts";
+import type { Organisation } from "../../../../schemas/registry/registry.ts";
+import { isSamePosition } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import {
+  mayBeSameSpelling,
+  normalisePersonName,
+  normaliseRegistrationNumber,
+  normaliseUnitName,
+} from "../../../../schemas/values/normalise-text.ts";
+import { isPrintable } from "../../../../schemas/values/printable.ts";
+import { isMeritTooLong, normaliseMerit } from "../../report-content/merit.rules.ts";
+import type { Listed } from "../draw/submission-document.rules.ts";
+import { type commendationMessages, maxNameChars } from "./commendation.messages.ts";
+import type { ListColumn, ListRow } from "./list-sheet.rules.ts";
+
+type Problem = keyof (typeof commendationMessages)["vi"]["problems"];
+type Fault = readonly [column: ListColumn, problem: Problem];
+export type ListFault = {
+  readonly cell: string;
+  readonly found: string;
+  readonly problem: Problem;
+};
+
+export type UnitFinder = (text: string) => readonly Organisation[];
+
+/** Finds a province's units by registration number or name. A name without accents may fit several. */
+export function createUnitFinder(organisations: readonly Organisation[]): UnitFinder {
+  const units = organisations.filter(({ kind }) => kind !== "unit" && kind !== "national-alliance");
+  const byName = Map.groupBy(units, ({ name }) => normaliseUnitName(name));
+  const byNumber = Map.groupBy(units, ({ registrationNumber = "" }) =>
+    normaliseRegistrationNumber(registrationNumber),
+  );
+  return (text) => {
+    const number = /\d{4}/u.test(text)
+      ? byNumber.get(normaliseRegistrationNumber(text))
+      : undefined;
+    const named = byName.get(normaliseUnitName(text)) ?? [];
+    return number ?? named.filter(({ name }) => mayBeSameSpelling(name, text));
+  };
+}
+
+/** Turns rows into nominees. A row that names a unit is a collective, and any other a person. */
+export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder) {
+  const listed: Listed[] = [];
+  const faults: ListFault[] = [];
+  const namesakes = new Map<string, Nominee[]>();
+  for (const row of rows) {
+    const nominee = readNominee(row, findUnits);
+    const merit = normaliseMerit(row.merit);
+    const found: Fault[] = [
+      ...("kind" in nominee ? [] : [nominee]),
+      ...(isMeritTooLong(merit) ? [["merit", "long-merit"] as const] : []),
+      ...(["name", "position", "merit"] as const)
+        .filter((column) => !isPrintable(row[column]))
+        .map((column) => [column, "unprintable"] as const),
+    ];
+    if ("kind" in nominee) {
+      const key = `${nominee.organisationId} ${normalisePersonName(nominee.name)}`;
+      const earlier = namesakes.get(key) ?? [];
+      if (earlier.some(({ position }) => isSamePosition(position, nominee.position)))
+        found.push(["name", "repeated"]);
+      namesakes.set(key, [...earlier, nominee]);
+      listed.push({
+        award: "COMMENDATION",
+        nominee: earlier.length > 0 ? { ...nominee, namesake: nominee.position } : nominee,
+        ...(merit !== "" && { merit }),
+      });
+    }
+    faults.push(
+      ...found.map(([column, problem]) => ({ cell: row.at(column), found: row[column], problem })),
+    );
+  }
+  return { listed, faults };
+}
+
+const collectiveName = /^(?:htx|quy t|qtd|lien hiep|lien minh|to hop tac|tap the|cong ty)/u;
+/** No letter at all, or a row number before the name. */
+const notAName = /^\P{L}*$|^\d/u;
+
+function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): Nominee | Fault {
+  const nameColumn = name === "" && position === "" ? "unit" : "name";
+  const [named, namedToo] = findUnits(nameColumn === "unit" ? unit : name);
+  if (namedToo) return [nameColumn, "ambiguous-unit"];
+  // An alliance does not commend itself.
+  if (named && named.kind !== "provincial-alliance")
+    return { kind: "collective", name: named.name, organisationId: named.id };
+  if (nameColumn === "unit" || collectiveName.test(normaliseUnitName(name)))
+    return [nameColumn, "unknown-unit"];
+  if (unit === "") return ["name", "no-unit"];
+  if (notAName.test(name) || name.length > maxNameChars) return ["name", "not-a-name"];
+  const [employer, employerToo] = findUnits(unit);
+  if (!employer || employerToo) return ["unit", employer ? "ambiguous-unit" : "unknown-unit"];
+  if (position === "" || position.length > maxNameChars) return ["position", "no-position"];
+  return { kind: "individual", name, position, organisationId: employer.id };
+}

@@ -1,0 +1,85 @@
+import type { TableNote } from "../../../../schemas/documents/table.ts";
+import type { Season } from "../../../../schemas/registry/registry.ts";
+import {
+  CellErrorTable,
+  describeRefusal,
+  SpreadsheetField,
+  TableNotes,
+} from "../../../platform/components/documents/spreadsheet.tsx";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { CsrfField, ErrorSummary, TextArea } from "../../../platform/components/forms/field.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { FormFields } from "../../../platform/forms/form.page.tsx";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { type PageContext, pagePathname } from "../../../platform/pure/page-context.ts";
+import type { TableRefusal } from "../../../platform/pure/tables/rows-by-header.ts";
+import { getSubmissionMessages } from "../submission.messages.ts";
+import type { ListFault } from "./check-list.rules.ts";
+import { commendationMessages } from "./commendation.messages.ts";
+
+export type CommendByListProps = {
+  readonly pageContext: PageContext;
+  readonly season: Season;
+  /** The season has a list that is drawn but not signed. */
+  readonly hasDraft: boolean;
+  readonly form: FormState;
+  readonly lines: string;
+  readonly linesError?: string | undefined;
+  readonly faults?: readonly ListFault[];
+  readonly refusal?: TableRefusal;
+  readonly notes?: readonly TableNote[];
+};
+
+export const CommendByListPage = (props: CommendByListProps) => {
+  const { pageContext, season, form, linesError, faults = [], notes = [] } = props;
+  const { language } = pageContext;
+  const messages = commendationMessages[language];
+  const { prepare, issue } = getSubmissionMessages(language, "decision");
+  const path = `${pagePathname(pageContext)}?commend=${season.id}`;
+  const refusal = describeRefusal(props.refusal, language, messages.unread);
+  const errors = [
+    ...(linesError === undefined ? [] : [{ field: "lines", message: linesError }]),
+    ...refusal.errors,
+    ...form.errors,
+  ];
+  const invalidCells = [
+    ...refusal.cells,
+    ...faults.map((fault) => ({ ...fault, right: messages.problems[fault.problem] })),
+  ];
+  return (
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary errors={errors} />
+      <CellErrorTable language={language} invalidCells={invalidCells} />
+      <TableNotes language={language} notes={notes} />
+      {notes.length > 0 && errors.length + invalidCells.length === 0 && (
+        <Notice kind="info" title={messages.checkNotes} />
+      )}
+      <PageHead title={messages.title} caption={season.name} lead={messages.lead} />
+      {props.hasDraft && <p>{messages.replaces}</p>}
+      <form method="post" enctype="multipart/form-data" action={path}>
+        <CsrfField />
+        <TextArea
+          language={language}
+          name="lines"
+          label={messages.lines}
+          hint={messages.linesHint}
+          rows={8}
+          value={props.lines}
+          errors={errors}
+        />
+        <p>
+          {messages.orFile} <a href={`${path}&template`}>{messages.template}</a>
+        </p>
+        <SpreadsheetField errors={errors} />
+        <FormFields form={form} />
+        <div class="acts">
+          <Button>{prepare.act}</Button>
+        </div>
+      </form>
+      <p>
+        <a href={pagePathname(pageContext)}>{issue.back}</a>
+      </p>
+    </Layout>
+  );
+};

@@ -1,0 +1,119 @@
+import { Slug } from "../../../../schemas/primitives.ts";
+import { maxSubmissionEntries } from "../../../../schemas/submissions/province-submission.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { nameCharacters } from "../../../../schemas/values/printable.ts";
+import { defineForm, withErrors } from "../../../platform/forms/form.rules.ts";
+import { readUploadedTable } from "../../../platform/http/uploaded-table.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { htmlReply, type Reply, seeOther, xlsxReply } from "../../../platform/reply.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { drawAndStore, type DrawDeps } from "../draw/draw-and-store.ts";
+import type { SenderRequest } from "../sender.ts";
+import { headingFields } from "../submission-forms.rules.ts";
+import { getSubmissionMessages } from "../submission.messages.ts";
+import { checkListRows, createUnitFinder } from "./check-list.rules.ts";
+import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
+import { commendationMessages, listSheetText } from "./commendation.messages.ts";
+import {
+  buildListTemplate,
+  collectivesTable,
+  formatListLines,
+  fromSheetRow,
+  mixedTable,
+  parseListLines,
+} from "./list-sheet.rules.ts";
+
+type ListDeps = DrawDeps & Pick<Deps, "makeWorkbook" | "readTable">;
+
+/**
+ * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become
+ * no nominations, so a long list starts no workflow and fills no shared queue.
+ */
+export async function commendByList(deps: ListDeps, request: SenderRequest): Promise<Reply> {
+  const { pageContext, query } = request;
+  const { language } = pageContext;
+  const { alliance, season, existing } = await loadOwnSeason(deps, request);
+  if (request.method === "GET" && query.has("template"))
+    return xlsxReply(await deps.makeWorkbook(buildListTemplate()), listSheetText.fileName);
+  const today = toLocalDate(deps.clock.now());
+  const definition = defineForm(language, headingFields(language, today, { kind: "decision" }));
+  const draft = existing.find(
+    ({ seasonId, state, listSource }) => seasonId === season.id && state === "drawn" && listSource,
+  );
+  const props = { pageContext, season, hasDraft: draft !== undefined };
+  if (request.method === "GET") {
+    const signer = (draft ?? existing[0])?.signer;
+    const form = definition.blank({
+      number: draft && String(draft.number),
+      date: today,
+      signer: signer?.name,
+      signsAs: signer?.signsAs ?? "own",
+    });
+    const source = draft?.listSource;
+    const stored = source && (await deps.files.download(source.key, source.versionId));
+    const lines = typeof stored === "object" ? new TextDecoder().decode(stored.bytes) : "";
+    return htmlReply(CommendByListPage({ ...props, form, lines }));
+  }
+
+  const messages = commendationMessages[language];
+  const form = definition.parse(request.form);
+  const typed = request.form.get("lines") ?? "";
+  const table = await readList(deps, request);
+  const { notes } = table;
+  const show = (shown: Partial<CommendByListProps>, status = 422) =>
+    htmlReply(CommendByListPage({ ...props, form, notes, lines: typed, ...shown }), status);
+  if (table.outcome !== "read" && table.outcome !== "none") return show({ refusal: table });
+  const findUnits = createUnitFinder(
+    await deps.registry.listOrganisations(alliance.province, today),
+  );
+  const rows =
+    table.outcome === "read"
+      ? table.rows.map(fromSheetRow)
+      : parseListLines(typed, (name) => findUnits(name).length > 0, messages.line);
+  if (rows.length === 0) return show({ linesError: messages.noList });
+  if (rows.length > maxSubmissionEntries) return show({ linesError: messages.unread["too-many"] });
+  // A browser forgets the chosen file, so its rows come back as lines.
+  const lines = table.outcome === "read" ? formatListLines(rows) : typed;
+  const { listed, faults } = checkListRows(rows, findUnits);
+  if (faults.length > 0) return show({ lines, faults, linesError: messages.wrongLines });
+  if (!form.values) return show({ lines });
+  // A row that the reader skipped or doubts could be someone's commendation.
+  if (notes.some(({ kind }) => kind !== "other-columns")) return show({ lines }, 200);
+
+  const { signer, signsAs, ...head } = form.values;
+  const result = await drawAndStore(deps, {
+    ...head,
+    kind: "decision",
+    alliance,
+    season,
+    signer: { name: signer, signsAs },
+    listed,
+    listText: lines,
+    existing,
+  });
+  if (result.outcome === "drawn") return seeOther(`${pagePathname(pageContext)}/${result.id}`);
+  const { numberTaken, unprintableText } = getSubmissionMessages(language, "decision").prepare;
+  return result.outcome === "number-taken"
+    ? show({ lines, form: withErrors(form, { number: numberTaken }) })
+    : show({ lines, linesError: unprintableText(nameCharacters(result.characters), result.text) });
+}
+
+async function loadOwnSeason({ registry, submissions }: ListDeps, { query, seats }: SenderRequest) {
+  const id = Slug.safeParse(query.get("commend")).data;
+  const [season, alliances] = await Promise.all([
+    id === undefined ? undefined : registry.findSeason(id),
+    registry.findOrganisations(seats.map(({ organisationId }) => organisationId)),
+  ]);
+  const alliance = alliances.find((one) => one.id === season?.allianceId);
+  if (!alliance || !season?.awards.includes("COMMENDATION"))
+    throw new NotFound("The sender's alliance has no such season with letters of commendation");
+  return { alliance, season, existing: await submissions.listByAlliance(alliance.id) };
+}
+
+async function readList(deps: ListDeps, { readUpload }: SenderRequest) {
+  const mixed = await readUploadedTable(deps, readUpload, mixedTable);
+  if (mixed.outcome !== "no-heads") return mixed;
+  const collectives = await readUploadedTable(deps, readUpload, collectivesTable);
+  return collectives.outcome === "no-heads" ? mixed : collectives;
+}

@@ -1,0 +1,85 @@
+import { maxMeritChars } from "../../../../schemas/nominations/merit.ts";
+import { maxSubmissionEntries } from "../../../../schemas/submissions/province-submission.ts";
+import { defineMessages } from "../../../platform/messages/catalogue.ts";
+
+export const maxNameChars = 120;
+
+/** The template's texts, which are Vietnamese like the decision. */
+export const listSheetText = {
+  fileName: "mau-danh-sach-giay-khen.xlsx",
+  list: "Danh sách",
+  guide: "Hướng dẫn",
+  heads: { name: "Tên tập thể, cá nhân", unit: "Đơn vị", position: "Chức vụ", merit: "Thành tích" },
+  notes: [
+    "Mỗi hàng một giấy khen. Tập thể: chỉ cần ghi tên đơn vị, đúng như trong danh bạ.",
+    "Cá nhân: ghi họ và tên, đơn vị và chức vụ.",
+    "Thành tích là một câu in trên giấy khen. Nếu bỏ trống, hệ thống in câu chung.",
+  ],
+  examples: [
+    ["HTX Nông nghiệp Hương Sen", "", "", "Dẫn đầu về liên kết tiêu thụ nông sản"],
+    ["Lê Văn An", "HTX Nông nghiệp Hương Sen", "Giám đốc", ""],
+  ],
+} as const;
+
+export const commendationMessages = defineMessages({
+  vi: {
+    title: "Tặng giấy khen theo danh sách",
+    lead: "Gõ vài dòng hoặc tải lên một bảng tính. Hệ thống soạn quyết định và các giấy khen để in, ký và đóng dấu.",
+    lines: "Danh sách, mỗi dòng một giấy khen",
+    linesHint:
+      "Tập thể: Tên đơn vị; Thành tích. Cá nhân: Họ và tên; Đơn vị; Chức vụ; Thành tích. Có thể bỏ trống thành tích.",
+    orFile: "Hoặc chọn một bảng tính. Tệp được dùng thay cho các dòng ở trên.",
+    template: "Tải bảng tính mẫu",
+    noList: "Xin gõ danh sách hoặc chọn một bảng tính",
+    wrongLines: "Danh sách có chỗ chưa đúng. Xin sửa ở đây, hoặc sửa tệp rồi tải lên lại",
+    replaces: "Danh sách này thay cho danh sách chưa có bản ký của cùng đợt.",
+    checkNotes: "Xin xem lưu ý ở trên và đối chiếu các dòng đã đọc được, rồi bấm soạn lần nữa.",
+    line: (number: number) => `Dòng ${number}`,
+    unread: {
+      "too-large": `Danh sách quá dài: tối đa 4 MB và ${maxSubmissionEntries} giấy khen. Chia thành nhiều quyết định`,
+      "too-many": `Danh sách có hơn ${maxSubmissionEntries} giấy khen. Chia thành nhiều quyết định`,
+      empty: "Dưới hàng tiêu đề không có tên nào",
+    },
+    problems: {
+      "unknown-unit": "Danh bạ của tỉnh không có đơn vị này. Ghi đúng tên hoặc mã số của đơn vị",
+      "no-unit":
+        "Danh bạ của tỉnh không có đơn vị này. Nếu đây là cá nhân, ghi thêm đơn vị và chức vụ",
+      "ambiguous-unit": "Có nhiều đơn vị trùng tên này. Ghi mã số của đơn vị thay cho tên",
+      "not-a-name": `Chỉ ghi họ và tên, không kèm số thứ tự, tối đa ${maxNameChars} ký tự`,
+      "no-position": `Ghi chức vụ của cá nhân, tối đa ${maxNameChars} ký tự`,
+      "long-merit": `Câu thành tích dài quá ${maxMeritChars} ký tự. Xin rút gọn`,
+      unprintable: "Có ký tự không in được, như biểu tượng cảm xúc. Xin xóa",
+      repeated: "Tên này đã có ở trên. Xin xóa một dòng",
+    },
+  },
+  en: {
+    title: "Grant letters of commendation by list",
+    lead: "Type a few lines or upload a spreadsheet. The decision and the certificates are drawn for you to print, sign and seal.",
+    lines: "The list, one commendation a line",
+    linesHint:
+      "A collective: Unit; Merit. A person: Full name; Unit; Position; Merit. The merit may be left out.",
+    orFile: "Or choose a spreadsheet. It is used instead of the lines above.",
+    template: "Download the template",
+    noList: "Type the list or choose a spreadsheet",
+    wrongLines: "The list has errors. Correct them here, or correct the file and upload it again",
+    replaces: "This replaces the season’s list that has no signed copy yet.",
+    checkNotes: "Read the notes above and check the lines that were read, then draw again.",
+    line: (number) => `Line ${number}`,
+    unread: {
+      "too-large": `The list is too long: at most 4 MB and ${maxSubmissionEntries} commendations. Split it into several decisions`,
+      "too-many": `The list has more than ${maxSubmissionEntries} commendations. Split it into several decisions`,
+      empty: "There are no names below the header",
+    },
+    problems: {
+      "unknown-unit": "The province’s registry has no such unit. Enter its name or number",
+      "no-unit":
+        "The province’s registry has no such unit. For a person, add the unit and position",
+      "ambiguous-unit": "Several units have this name. Enter the registration number instead",
+      "not-a-name": `Enter only the full name, without a row number, in at most ${maxNameChars} characters`,
+      "no-position": `Enter the person’s position, in at most ${maxNameChars} characters`,
+      "long-merit": `The merit line has more than ${maxMeritChars} characters. Shorten it`,
+      unprintable: "A character, such as an emoji, cannot be printed. Remove it",
+      repeated: "This name is already listed above. Remove one line",
+    },
+  },
+});

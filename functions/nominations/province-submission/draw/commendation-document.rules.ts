@@ -1,0 +1,106 @@
+import { provincialDecisionCode } from "../../../../schemas/catalogue/documents/letter-templates.ts";
+import type { PrintedCertificates } from "../../../../schemas/documents/certificate-document.ts";
+import type { Article, DecisionDocument } from "../../../../schemas/documents/document.ts";
+import { formatSubmissionNumber } from "../../dossier/province-submission.rules.ts";
+import { stateLegalBases } from "../../letters/bases.rules.ts";
+import {
+  addressHolder,
+  certificateHeadline,
+  certificateMessages,
+} from "../../letters/certificate.rules.ts";
+import { formatAwardeeCount, formatAwardeeKinds, formatMerits } from "../../letters/grant.rules.ts";
+import { normaliseMerit } from "../../report-content/merit.rules.ts";
+import {
+  buildLetterhead,
+  buildRow,
+  formatIssuerName,
+  type SubmissionFacts,
+} from "./submission-document.rules.ts";
+
+/** Longer lists of awardees go into an appendix. */
+const maxInlineAwardees = 6;
+
+/** The alliance keeps its own roll of honour, so its clerk writes the number by hand. */
+const blankRollNumber = "……………";
+
+/**
+ * Builds a province's decision that grants its letters of commendation (`giấy khen`), and their
+ * certificates. Both leave room to sign and seal by hand.
+ */
+export function buildCommendationDocuments(facts: SubmissionFacts): {
+  readonly decision: DecisionDocument;
+  readonly certificates: PrintedCertificates;
+} {
+  const { alliance, season, nominations, number, date, register } = facts;
+  const issuer = formatIssuerName(alliance.name);
+  const decidedBy = `Chủ tịch ${issuer}`;
+  const shared = {
+    ...buildLetterhead(facts),
+    mode: "configured",
+    authority: decidedBy.toLocaleUpperCase("vi"),
+    number,
+    code: provincialDecisionCode,
+    date,
+  } as const;
+  const merits = formatMerits({ award: "COMMENDATION", year: season.year }, season.kind);
+  const hasOwnMerits = nominations.some(({ merit }) => merit !== undefined);
+  const lines = nominations.map((listed) => ({ ...listed, ...buildRow(listed, facts) }));
+  const rows = lines.map(({ name, unit, merit }) => ({
+    name,
+    place: unit,
+    ...(hasOwnMerits && { merit }),
+  }));
+  const isAnnexed = rows.length > maxInlineAwardees;
+  const grant = `Tặng Giấy khen của ${decidedBy} cho ${formatAwardeeCount(nominations)}${hasOwnMerits ? "" : ` ${merits}`}`;
+  const firstArticle: Article = isAnnexed
+    ? { paragraphs: [`${grant} (có danh sách kèm theo).`] }
+    : { paragraphs: [`${grant}${rows.length > 1 ? ", gồm:" : ":"}`], awardees: rows };
+  const kinds = formatAwardeeKinds(nominations);
+  const headline = certificateHeadline("COMMENDATION");
+  return {
+    decision: {
+      ...shared,
+      subject: `Về việc tặng Giấy khen${season.kind === "annual" ? ` năm ${season.year}` : ""}`,
+      bases: [
+        ...stateLegalBases(date, register),
+        `Căn cứ Điều lệ ${issuer}`,
+        `Theo đề nghị của Hội đồng Thi đua - Khen thưởng ${issuer}`,
+      ],
+      articles: [
+        firstArticle,
+        {
+          paragraphs: [
+            `Quyết định này có hiệu lực kể từ ngày ký. Văn phòng ${issuer} và ${rows.length > 1 ? "các " : ""}${kinds} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
+          ],
+        },
+      ],
+      recipients: ["Như Điều 2", "Lưu: VT, hồ sơ"],
+      ...(isAnnexed && {
+        appendix: {
+          title: `Danh sách ${kinds} được tặng Giấy khen`,
+          decidedBy,
+          columns: { name: "Tên tập thể, cá nhân", place: "Chức vụ, đơn vị, địa phương" },
+          rows,
+        },
+      }),
+    },
+    certificates: {
+      ...shared,
+      ...headline,
+      merit: normaliseMerit(merits),
+      words: {
+        ...certificateMessages,
+        title: certificateMessages.title(
+          headline.award,
+          formatSubmissionNumber({ kind: "decision", number }),
+        ),
+      },
+      holders: lines.map(({ nominee, unit, merit }) => ({
+        name: addressHolder(nominee.name, nominee),
+        about: unit,
+        merit,
+        rollNumber: blankRollNumber,
+      })),
+    },
+  };
+}

@@ -1,0 +1,182 @@
+import { isStateAward } from "../../../../schemas/catalogue/awards.ts";
+import { buildLegalRegister } from "../../../../schemas/law/legal-register.rules.ts";
+import type { Organisation, Season } from "../../../../schemas/registry/registry.ts";
+import { selectNomineeAwards } from "../../../../schemas/rules/award-history.rules.ts";
+import type {
+  ProvinceSubmission,
+  SubmissionEntry,
+  SubmissionFile,
+} from "../../../../schemas/submissions/province-submission.ts";
+import type { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
+import {
+  findUnprintableTexts,
+  type UnprintableText,
+} from "../../../../schemas/values/printable.ts";
+import { withoutAcademicTitles } from "../../../platform/pure/academic-titles.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { citeSubmission } from "../../dossier/province-submission.rules.ts";
+import { loadAwardsByUnit } from "../../eligibility/past-awards.ts";
+import { buildCommendationDocuments } from "./commendation-document.rules.ts";
+import { listLegalWarnings } from "./legal-warnings.rules.ts";
+import {
+  buildSubmissionDocument,
+  formatIssuerName,
+  type Listed,
+} from "./submission-document.rules.ts";
+
+export type DrawDeps = Pick<
+  Deps,
+  | "clock"
+  | "drawCertificates"
+  | "drawDecision"
+  | "drawSubmission"
+  | "files"
+  | "hasher"
+  | "registry"
+  | "submissions"
+>;
+
+type DrawInput = Pick<ProvinceSubmission, "addressee" | "date" | "kind" | "number" | "signer"> & {
+  readonly alliance: Organisation;
+  readonly season: Season;
+  readonly listed: readonly (Listed &
+    Partial<Pick<UnsubmittedNomination, "blocResult" | "dossierVersion" | "id">>)[];
+  /** The lines of a typed or uploaded list. */
+  readonly listText?: string;
+  /** The alliance's submissions, newest first. */
+  readonly existing: readonly ProvinceSubmission[];
+};
+
+type DrawResult =
+  | { readonly outcome: "drawn"; readonly id: string }
+  | { readonly outcome: "number-taken" }
+  | ({ readonly outcome: "unprintable" } & UnprintableText);
+
+/**
+ * Draws a submission, which replaces the season's unsent one for the same addressee or the same
+ * dossiers. The id follows from the content and what it replaces, so a repeat draws nothing new.
+ */
+export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<DrawResult> {
+  const { submissions, hasher, registry } = deps;
+  const { alliance, season, listed, existing, listText, kind, addressee, number, date } = input;
+  if (await submissions.isNumberTaken({ allianceId: alliance.id, kind, date, number }))
+    return { outcome: "number-taken" };
+  const signer = { ...input.signer, name: withoutAcademicTitles(input.signer.name) };
+  const ofSeason = existing.filter((one) => one.seasonId === season.id && one.kind === kind);
+  const [organisations, legalChanges] = await Promise.all([
+    registry.findOrganisations([...new Set(listed.map(({ nominee }) => nominee.organisationId))]),
+    registry.listLegalChanges(),
+  ]);
+  const facts = {
+    alliance,
+    season,
+    addressee,
+    number,
+    date,
+    signer,
+    organisations,
+    nominations: listed,
+    earlier: ofSeason
+      .filter((one) => one.issue !== undefined && one.addressee === addressee)
+      .toReversed()
+      .map(citeSubmission),
+    register: buildLegalRegister(legalChanges),
+  };
+  const document =
+    kind === "decision" ? buildCommendationDocuments(facts) : buildSubmissionDocument(facts);
+  const [unprintable] = findUnprintableTexts(document);
+  if (unprintable) return { outcome: "unprintable", ...unprintable };
+
+  const entries = await buildEntries(deps, input, organisations);
+  const contentHash = hasher(canonicalJson({ document, entries }));
+  const replaced = ofSeason.filter((one) => one.state === "drawn" && isReplacedBy(one, input));
+  const same = replaced.find((one) => one.contentHash === contentHash);
+  if (same) return { outcome: "drawn", id: same.id };
+  const id = `t-${hasher(`${contentHash} ${replaced[0]?.id ?? ""}`).slice(0, 16)}`;
+  const store = (name: string, bytes: Uint8Array, mediaType: string) =>
+    deps.files.save(id, `f-${hasher(`${contentHash} ${name}`).slice(0, 16)}`, bytes, mediaType);
+  const storePdf = async (name: string, bytes: Uint8Array): Promise<SubmissionFile> => {
+    const mediaType = "application/pdf";
+    const stored = await store(name, bytes, mediaType);
+    const sha256 = await deps.files.computeHash(stored);
+    return { ...stored, name: `${name}-${number}.pdf`, type: "pdf", mediaType, sha256 };
+  };
+  const files =
+    "decision" in document
+      ? {
+          drawn: await storePdf("quyet-dinh", await deps.drawDecision(document.decision)),
+          certificateSheets: await storePdf(
+            "giay-khen",
+            await deps.drawCertificates(document.certificates),
+          ),
+        }
+      : { drawn: await storePdf("to-trinh", await deps.drawSubmission(document)) };
+  const source = listText !== undefined && {
+    listSource: await store("list", new TextEncoder().encode(listText), "text/plain"),
+  };
+  await retryOnConflict(async () => {
+    if (await submissions.find(id)) return;
+    await submissions.save({
+      id,
+      allianceId: alliance.id,
+      seasonId: season.id,
+      ...(kind && { kind, year: season.year }),
+      ...(addressee !== undefined && { addressee }),
+      issuer: formatIssuerName(alliance.name),
+      number,
+      date,
+      signer,
+      entries,
+      contentHash,
+      ...files,
+      ...source,
+      state: "drawn",
+      createdAt: deps.clock.now(),
+      version: 0,
+    });
+  });
+  for (const { id: replacedId } of replaced)
+    await retryOnConflict(async () => {
+      const current = await submissions.find(replacedId);
+      if (current?.state === "drawn") await submissions.save({ ...current, state: "replaced" });
+    });
+  return { outcome: "drawn", id };
+}
+
+const isReplacedBy = (draft: ProvinceSubmission, { addressee, listed, listText }: DrawInput) =>
+  (draft.listSource === undefined) === (listText === undefined) &&
+  (draft.addressee === addressee ||
+    draft.entries.some(({ nominationId }) => listed.some(({ id }) => id === nominationId)));
+
+async function buildEntries(
+  deps: DrawDeps,
+  { kind, listed, season }: DrawInput,
+  organisations: readonly Organisation[],
+): Promise<SubmissionEntry[]> {
+  const units = await loadAwardsByUnit(
+    deps,
+    listed.filter(({ award }) => isStateAward(award)).map(({ nominee }) => nominee.organisationId),
+  );
+  return listed.map(({ id, dossierVersion, nominee, award, blocResult }) => {
+    const { name, organisationId, namesake } = nominee;
+    const entry = { name, ...(id !== undefined && { nominationId: id, dossierVersion }) };
+    if (!kind) return entry;
+    const { awards = [], names = [] } = units.get(organisationId) ?? {};
+    const warnings = listLegalWarnings({
+      award,
+      nominee,
+      year: season.year,
+      isRanked: blocResult !== undefined,
+      history: selectNomineeAwards(nominee, awards, names),
+      unitSince: organisations.find((unit) => unit.id === organisationId)?.from,
+    });
+    return {
+      ...entry,
+      award,
+      nominee: { kind: nominee.kind, organisationId, ...(namesake !== undefined && { namesake }) },
+      ...(warnings.length > 0 && { warnings }),
+    };
+  });
+}

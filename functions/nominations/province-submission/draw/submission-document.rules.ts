@@ -1,0 +1,166 @@
+import { type AwardCode, getAward, isStateAward } from "../../../../schemas/catalogue/awards.ts";
+import { signingCapacities } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
+import { awardGrantors } from "../../../../schemas/catalogue/grantors.ts";
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import type { SubmissionDocument } from "../../../../schemas/documents/submission-document.ts";
+import type { LegalRegister } from "../../../../schemas/law/legal-register.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Organisation, Season } from "../../../../schemas/registry/registry.ts";
+import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
+import type { SubmissionCitation } from "../../../../schemas/submissions/submission-reference.ts";
+import { formatOfficialDate } from "../../../../schemas/values/dates.ts";
+import { compareNominees } from "../../../../schemas/values/name-order.ts";
+import {
+  formatSubmissionNumber,
+  getSubmissionCode,
+} from "../../dossier/province-submission.rules.ts";
+import {
+  formatSubmissionCitation,
+  standardLegalBases,
+  stateLegalBases,
+} from "../../letters/bases.rules.ts";
+import {
+  formatAwardeeCount,
+  formatAwardeeKinds,
+  formatGrantPhrase,
+  formatMerits,
+} from "../../letters/grant.rules.ts";
+import { letterMessages } from "../../letters/letter.messages.ts";
+import { normaliseMerit } from "../../report-content/merit.rules.ts";
+
+/** `award` is the one that is proposed. */
+export type Listed = Pick<Nomination, "award" | "merit" | "nominee">;
+
+type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string };
+
+export type SubmissionFacts = Pick<
+  ProvinceSubmission,
+  "addressee" | "date" | "number" | "signer"
+> & {
+  readonly alliance: Alliance;
+  readonly season: Pick<Season, "kind" | "year">;
+  readonly nominations: readonly Listed[];
+  /** The nominees' units. */
+  readonly organisations: readonly Pick<Organisation, "id" | "name" | "place">[];
+  /** The alliance's earlier submissions of the season, which this one supplements. */
+  readonly earlier: readonly SubmissionCitation[];
+  /** Defaults to the catalogue. */
+  readonly register?: LegalRegister;
+};
+
+/** Spells out `HTX`, because an official document names its issuer in full. */
+export const formatIssuerName = (name: string): string => name.replace(/\bHTX\b/u, "Hợp tác xã");
+
+/** Formats `tỉnh Kon Tum` or `thành phố Cần Thơ`, as the alliance's own name has it. */
+const formatLocality = ({ name, province }: Alliance): string =>
+  /(?:tỉnh|thành phố) .+$/iu.exec(name)?.[0] ?? `tỉnh ${province}`;
+
+/** A province addresses its Committee's chairman even for a State award (Law of 2022, Article 83). */
+export const getDefaultAddressee = (alliance: Alliance): string =>
+  alliance.id === nationalAllianceId
+    ? awardGrantors["prime-minister"].vi
+    : `Chủ tịch Ủy ban nhân dân ${formatLocality(alliance)}`;
+
+/** Builds the issuer, place and signature that all of an alliance's papers share. */
+export function buildLetterhead({
+  alliance,
+  signer,
+}: Pick<SubmissionFacts, "alliance" | "signer">) {
+  const { line, title } = signingCapacities[signer.signsAs];
+  return {
+    issuer: formatIssuerName(alliance.name)
+      .toLocaleUpperCase("vi")
+      .split(/ (?=TỈNH |THÀNH PHỐ |HỢP TÁC XÃ VIỆT NAM)/u),
+    place: alliance.province.replace(/^TP\.\s*/u, "Thành phố "),
+    signature: { ...(line !== undefined && { instead: line }), title, name: signer.name },
+  };
+}
+
+/** The catalogue's provincial awards end in `tỉnh`, and a paper names the province. */
+const formatGrant = (award: AwardCode, { alliance, season, date }: SubmissionFacts): string => {
+  const isForSeveralYears = isStateAward(award) && award !== "FLAG_GOVERNMENT";
+  return formatGrantPhrase(
+    { award, year: season.year, day: date },
+    isForSeveralYears ? "ad-hoc" : season.kind,
+  ).replace(/(?<=Ủy ban nhân dân )tỉnh/u, () => formatLocality(alliance));
+};
+
+/** Builds a submission in form 1.4 of Nghị định 30/2020/NĐ-CP, with its list annexed. */
+export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocument => {
+  const { alliance, season, nominations, number, date, earlier, register } = facts;
+  const { addressee = letterMessages.submission.national } = facts;
+  const issuer = formatIssuerName(alliance.name);
+  const numbered = { number, ...(alliance.id !== undefined && { allianceId: alliance.id }) };
+  const groups = [...Map.groupBy(nominations, ({ award }) => award)].map(([award, listed]) => ({
+    grant: formatGrant(award, facts),
+    isPassedOn:
+      isStateAward(award) && !addressee.includes(awardGrantors[getAward(award).grantor].vi),
+    listed,
+  }));
+  const [first, second] = groups;
+  const matter = first && !second ? first.grant : `khen thưởng năm ${season.year}`;
+  const asks = earlier.length > 0 ? "đề nghị bổ sung" : "đề nghị";
+  const requests = groups.map(
+    ({ grant, isPassedOn, listed }) =>
+      `${isPassedOn ? "trình cấp có thẩm quyền " : ""}${grant} cho ${formatAwardeeCount(listed)}`,
+  );
+  const opening = `${issuer} đã thẩm định hồ sơ và kính trình ${addressee} xem xét`;
+  const citeLaws = facts.addressee === undefined ? standardLegalBases : stateLegalBases;
+  return {
+    ...buildLetterhead(facts),
+    number,
+    code: getSubmissionCode(numbered),
+    date,
+    subject: `Về việc ${asks} ${matter}`,
+    address: letterMessages.address(addressee),
+    bases: citeLaws(date, register),
+    paragraphs: [
+      ...(earlier.length > 0
+        ? [
+            `Tờ trình này bổ sung ${earlier.map(formatSubmissionCitation).join(", ")} của ${issuer}.`,
+          ]
+        : []),
+      ...(second
+        ? [
+            `${opening} khen thưởng cho ${formatAwardeeCount(nominations)} (có danh sách kèm theo), cụ thể như sau:`,
+            ...requests.map((request, index) => `${index + 1}. ${upperFirst(request)}.`),
+          ]
+        : [
+            `${opening}${first?.isPassedOn ? "," : ""} ${requests.join()} (có danh sách kèm theo).`,
+          ]),
+      `Hồ sơ kèm theo gồm báo cáo thành tích và các tài liệu có liên quan của từng ${formatAwardeeKinds(nominations)}. ${issuer} chịu trách nhiệm về kết quả thẩm định.`,
+      `Kính trình ${addressee} xem xét, quyết định.`,
+    ],
+    recipients: [letterMessages.asAddressed, letterMessages.file],
+    appendix: {
+      title: `Danh sách ${formatAwardeeKinds(nominations)} ${asks} khen thưởng`,
+      reference: `Kèm theo Tờ trình số ${formatSubmissionNumber(numbered)} ${formatOfficialDate(date)} của ${issuer}`,
+      sections: groups.map(({ grant, listed }, index) => ({
+        heading: `${second ? `${index + 1}. ` : ""}Đề nghị ${grant}`,
+        rows: listed
+          .toSorted((a, b) => compareNominees(a.nominee, b.nominee))
+          .map((nomination) => buildRow(nomination, facts)),
+      })),
+    },
+  };
+};
+
+const upperFirst = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
+
+/** A nominee without a merit line gets the award's standard citation, as in the decision. */
+export const buildRow = (
+  { nominee, award, merit }: Listed,
+  { organisations, alliance, season }: SubmissionFacts,
+) => {
+  const unit = organisations.find(({ id }) => id === nominee.organisationId);
+  const parts = [
+    nominee.position,
+    unit?.name === nominee.name ? undefined : unit?.name,
+    unit?.place ?? alliance.province,
+  ];
+  return {
+    name: nominee.name,
+    unit: upperFirst(parts.filter(Boolean).join(", ")),
+    merit: merit ?? normaliseMerit(formatMerits({ award, year: season.year }, season.kind)),
+  };
+};

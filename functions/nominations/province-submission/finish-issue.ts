@@ -1,0 +1,104 @@
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
+import { canBeSubmitted } from "../../../schemas/submissions/unsubmitted.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildSubmissionReference, uploadsOfPart } from "../dossier/province-submission.rules.ts";
+import { completeDispatch } from "../routing/complete-dispatch.ts";
+import { type AnswerDeps, applyAnswer, buildAnswer } from "./answers/apply-answer.ts";
+import type { IssueFault } from "./submission-forms.rules.ts";
+
+export type FinishDeps = AnswerDeps & Pick<Deps, "executions">;
+
+const listNominationIds = ({ entries }: ProvinceSubmission) =>
+  entries.flatMap(({ nominationId }) => nominationId ?? []);
+
+/**
+ * A nomination for a national award that ended after the drawing stays on the signed list, and
+ * prevents nothing. Any other paper would get an award for it, so all its dossiers must still wait.
+ */
+export async function findConflict(
+  deps: FinishDeps,
+  submission: ProvinceSubmission,
+): Promise<IssueFault | undefined> {
+  if (await deps.submissions.isNumberTaken(submission)) return "number-taken";
+  // A double click may already have put this submission on them.
+  const listed = (await deps.nominations.findMany(listNominationIds(submission))).filter(
+    ({ provinceSubmission }) => provinceSubmission?.id !== submission.id,
+  );
+  if (listed.length === 0) return undefined;
+  const isUnchanged = (nomination: Nomination) =>
+    canBeSubmitted(nomination) &&
+    submission.entries.some(
+      ({ nominationId, dossierVersion }) =>
+        nominationId === nomination.id && dossierVersion === nomination.dossierVersion,
+    );
+  const isOutdated = submission.kind
+    ? !listed.every(isUnchanged) || !(await areStagesOpen(deps, listed))
+    : listed.some(({ provinceSubmission }) => provinceSubmission !== undefined) ||
+      listed.every(({ state }) => state === "closed");
+  return isOutdated ? "outdated" : undefined;
+}
+
+async function areStagesOpen({ nominations }: FinishDeps, listed: readonly Nomination[]) {
+  const stages = await nominations.findCurrentStages(listed);
+  return stages.filter(({ kind, answer }) => kind === "review" && !answer).length === listed.length;
+}
+
+/**
+ * Adds an `issuing` submission to each open nomination and its audit chain, which completes a
+ * `dispatch` stage, then marks it issued. A decision's signed copy is also its answer.
+ */
+export async function finishIssue(
+  deps: FinishDeps,
+  submission: ProvinceSubmission,
+  files: readonly DossierFile[],
+): Promise<void> {
+  const { issue, kind, entries } = submission;
+  const reference = buildSubmissionReference(submission, deps.hasher);
+  if (!issue || !reference) return;
+  const { number, date, issuer, hash } = reference;
+  const facts = {
+    submission: reference.id,
+    submissionNumber: number,
+    ...(kind && { kind }),
+    date,
+    hash,
+    through: issue.through,
+  };
+  const updateNomination = (before: Nomination) => ({ ...before, provinceSubmission: reference });
+  await mapInBatches(listNominationIds(submission), (nominationId) =>
+    retryOnConflict(async () => {
+      const before = await deps.nominations.find(nominationId);
+      if (!before || before.state === "closed" || before.provinceSubmission) return;
+      const actor = issue.by;
+      if (kind) {
+        await completeDispatch(deps, { nomination: before, actor, facts, updateNomination });
+        return;
+      }
+      const at = deps.clock.now();
+      await deps.nominations.save({
+        before,
+        after: { ...updateNomination(before), updatedAt: at },
+        events: [{ kind: "submission-issued", at, actor, facts }],
+      });
+    }),
+  );
+  const issued = { ...submission, state: "issued" } as const;
+  if (kind !== "decision") {
+    await deps.submissions.save(issued);
+    return;
+  }
+  const answer = await buildAnswer(deps, submission, {
+    number,
+    date,
+    issuer,
+    scan: uploadsOfPart(files, "signed"),
+    outcomes: entries.map(({ award }, entry) => ({ entry, award })),
+    actor: issue.by,
+  });
+  await deps.submissions.save({ ...issued, answeredEntries: entries.length }, [], answer);
+  await applyAnswer(deps, submission, answer);
+}

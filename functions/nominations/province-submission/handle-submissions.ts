@@ -1,0 +1,34 @@
+import * as providers from "../../adapters/providers.ts";
+import type { DepsFrom } from "../../platform/inject.ts";
+import type { Reply } from "../../platform/reply.ts";
+import { commendByList } from "./commendation/commend-by-list.ts";
+import { issueSubmission } from "./issue-submission.ts";
+import { prepareSubmission } from "./prepare-submission.ts";
+import type { SenderRequest } from "./sender.ts";
+
+export const submissionProviders = [
+  providers.checkSignedCopy,
+  providers.clock,
+  providers.drawCertificates,
+  providers.drawDecision,
+  providers.drawSubmission,
+  providers.earlierAwards,
+  providers.executions,
+  providers.files,
+  providers.hasher,
+  providers.mailer,
+  providers.makeWorkbook,
+  providers.nominations,
+  providers.publicUrl,
+  providers.readTable,
+  providers.registry,
+  providers.submissions,
+];
+
+export function handleSubmissions(
+  deps: DepsFrom<typeof submissionProviders>,
+  request: SenderRequest,
+): Promise<Reply> {
+  if (request.params["id"] !== undefined) return issueSubmission(deps, request);
+  return (request.query.has("commend") ? commendByList : prepareSubmission)(deps, request);
+}

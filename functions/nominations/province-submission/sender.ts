@@ -1,0 +1,69 @@
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import { Id } from "../../../schemas/primitives.ts";
+import type { RoleName, Seat } from "../../../schemas/registry/registry.ts";
+import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import type { PageRequest } from "../../platform/page.ts";
+import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
+import type { Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resolveReviewerLink } from "../routing/resolve-review-link.ts";
+import { loadReviewingSeats } from "../waiting/pending-work.ts";
+import { pendingReviewsUrl } from "../waiting/waiting.rules.ts";
+
+export type SenderSeat = Seat & Pick<Extract<Actor, { kind: "person" }>, "personId">;
+
+/** A request by someone who sends an alliance's submissions, through an emailed link or signed in. */
+export type SenderRequest = Pick<
+  PageRequest,
+  "form" | "method" | "pageContext" | "params" | "query" | "readUpload"
+> & {
+  readonly seats: readonly SenderSeat[];
+  readonly through: "mailed-link" | "session";
+  /** The page from which the sender came. */
+  readonly backUrl: string;
+};
+
+/** A reviewer sends for a province, and the desk for the national units. */
+const senderRoles: readonly RoleName[] = ["reviewer", "desk", "administrator"];
+
+export const selectSenderSeats = (seats: readonly SenderSeat[]): SenderSeat[] =>
+  seats.filter(({ role }) => senderRoles.includes(role));
+
+/** Runs `handle` for the holder of an emailed link to their reviews. */
+export async function withLinkedSender(
+  deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry">,
+  request: PageRequest & { readonly token: string },
+  handle: (sender: SenderRequest) => Promise<Reply>,
+): Promise<Reply> {
+  const { pageContext, token } = request;
+  const resolved = await resolveReviewerLink(deps, token);
+  if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+  const seats = selectSenderSeats(await loadReviewingSeats(deps, resolved.link.personId));
+  if (seats.length === 0) throw new Forbidden("Only a reviewer or the desk sends submissions");
+  const backUrl = pendingReviewsUrl(pageContext);
+  return handle({ ...request, seats, through: "mailed-link", backUrl });
+}
+
+/**
+ * Loads the submission named in a URL for a seat of its alliance or, once it is sent, of the alliance
+ * that this merged into. Throws `NotFound` for anyone else.
+ */
+export async function loadOwnSubmission(
+  deps: Pick<Deps, "registry" | "submissions">,
+  { params, seats }: Pick<SenderRequest, "params" | "seats">,
+): Promise<{ readonly submission: ProvinceSubmission; readonly seat: SenderSeat }> {
+  const id = Id.safeParse(params["id"]).data;
+  const submission = id === undefined ? undefined : await deps.submissions.find(id);
+  const findSeatAt = (allianceId?: string) =>
+    seats.find(({ organisationId }) => organisationId === allianceId);
+  const findSuccessorSeat = async ({ allianceId }: ProvinceSubmission) => {
+    const own = await deps.registry.findOrganisations(seats.map((seat) => seat.organisationId));
+    return findSeatAt(own.find(({ predecessors }) => predecessors.includes(allianceId))?.id);
+  };
+  const seat =
+    findSeatAt(submission?.allianceId) ??
+    (submission?.issue && (await findSuccessorSeat(submission)));
+  if (!submission || !seat) throw new NotFound("The sender's alliance has no such submission");
+  return { submission, seat };
+}

@@ -1,0 +1,15 @@
+import * as providers from "../../adapters/providers.ts";
+import { withLinkedSender } from "../../nominations/province-submission/sender.ts";
+import { inject } from "../../platform/inject.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { bundleProviders, packBundle } from "./pack-bundle.ts";
+
+const dependencies = [...bundleProviders, providers.clock, providers.links, providers.mailer];
+
+export const handler = page({
+  name: "pack-bundle-by-link",
+  for: "link",
+  run: inject(dependencies, (deps, request: PageRequest & { readonly token: string }) =>
+    withLinkedSender(deps, request, (sender) => packBundle(deps, sender)),
+  ),
+});

@@ -1,0 +1,44 @@
+import * as z from "zod";
+import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
+import { DossierFile } from "../files/dossier.ts";
+import { Actor } from "../nominations/event.ts";
+import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
+import { Person } from "../registry/registry.ts";
+
+const Outcome = z.object({
+  /** The index in the submission's `entries`. */
+  entry: NonNegativeInt,
+  name: NonEmptyString,
+  nomineeKind: NomineeKindSchema,
+  /** Absent if it was refused. The award may differ from the proposed one. */
+  granted: z.object({ award: AwardCodeSchema, earlierAwardId: Id }).optional(),
+});
+
+/**
+ * A grantor's paper that answers some or all entries of a submission. It is `recording` until its
+ * outcomes are on the nominations and in the units' histories.
+ */
+export const SubmissionAnswer = z.object({
+  id: Id,
+  submissionId: Id,
+  allianceId: Slug,
+  /** As printed: `614/QĐ-UBND`. */
+  number: NonEmptyString,
+  date: LocalDate,
+  issuer: NonEmptyString,
+  scan: z.array(DossierFile).min(1),
+  outcomes: z.array(Outcome).min(1),
+  recorded: z.object({ by: Person, as: Actor, at: Instant }),
+  state: z.enum(["recording", "recorded"]),
+});
+export type SubmissionAnswer = z.infer<typeof SubmissionAnswer>;
+
+/** What a home page shows of a sent submission that has unanswered entries. */
+export const AwaitedAnswer = z.object({
+  id: Id,
+  allianceId: Slug,
+  addressee: NonEmptyString,
+  number: z.int(),
+  since: Instant,
+});
+export type AwaitedAnswer = z.infer<typeof AwaitedAnswer>;
