@@ -4,6 +4,7 @@ import { defineConfig, mergeConfig } from "vitest/config";
 import type { Plugin, ViteUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { findChromium } from "../browser/find-chromium.ts";
+import { compileCacheFolder } from "../support/child-env.ts";
 import { codeRoot as root, fontsFolder } from "../../infra/installation.ts";
 
 /** Vite and glob patterns need forward slashes on Windows too. */
@@ -97,6 +98,7 @@ const common = {
     env: {
       AWS_EC2_METADATA_DISABLED: "true",
       FONTS_FOLDER: fontsFolder,
+      NODE_COMPILE_CACHE: compileCacheFolder,
     },
     setupFiles: ["test/config/route-output.ts", "test/config/restore-globals.ts"],
     hookTimeout: 120_000,

@@ -18,6 +18,7 @@ import {
 } from "./fake-account.ts";
 import { releasedTemplates } from "./released-stacks.ts";
 import { synthesiseStacks } from "./synthesise-stacks.ts";
+import { minimalEnv } from "../support/child-env.ts";
 
 const root = join(import.meta.dirname, "../../");
 
@@ -52,6 +53,7 @@ const deploy = async (args: readonly string[], environment: Record<string, strin
   const child = spawn(process.execPath, [join(root, "infra/aws/deploy.ts"), ...args], {
     cwd: folder,
     env: {
+      ...minimalEnv,
       PATH: [folder, process.env["PATH"]].join(delimiter),
       HOME: folder,
       ...server.env,

@@ -30,6 +30,7 @@ import { startHost } from "../../infra/local/host/host.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 import { createSubmittedNomination } from "./create-nomination.ts";
 import { issueSubmissionByMail } from "../../infra/scenarios/demo/steps/submission.ts";
+import { minimalEnv } from "../support/child-env.ts";
 
 const root = join(import.meta.dirname, "../../");
 
@@ -39,7 +40,7 @@ const runCommand = async (
   name: "backup" | "go-live" | "restore" | "verify",
   ...args: string[]
 ) => {
-  const env = { PATH: process.env["PATH"], DATA_DIR: data };
+  const env = { ...minimalEnv, DATA_DIR: data };
   const child = spawn(process.execPath, [`infra/cli/${name}.ts`, ...args], { cwd: root, env });
   const [out, stderr, [status]] = await Promise.all([
     text(child.stdout),

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
+import { minimalEnv } from "../support/child-env.ts";
 
 /** A function as the template deploys it. */
 export type DeployedFunction = {
@@ -40,7 +41,7 @@ const FunctionProperties = z.object({
 export const synthesise = (folder: string): void => {
   execFileSync(process.execPath, [join(import.meta.dirname, "../../infra/aws/app.ts")], {
     env: {
-      PATH: process.env["PATH"],
+      ...minimalEnv,
       CDK_OUTDIR: folder,
       // As the CDK command does. It names the file of the nested stack's template.
       CDK_CONTEXT_JSON: JSON.stringify({ "aws:cdk:enable-asset-metadata": true }),

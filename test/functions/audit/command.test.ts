@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { anId } from "../../support/a-session.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
+import { minimalEnv } from "../../support/child-env.ts";
 
 const program = join(import.meta.dirname, "../../../infra/cli/verify.ts");
 
@@ -25,7 +26,7 @@ afterAll(async () => {
 /** Runs the verify CLI in a child process. */
 const verify = async (args: readonly string[], dataDir = season.folder) => {
   const child = spawn(process.execPath, [program, ...args], {
-    env: { PATH: process.env["PATH"] ?? "", DATA_DIR: dataDir },
+    env: { ...minimalEnv, DATA_DIR: dataDir },
   });
   const [stdout, stderr] = await Promise.all([
     text(child.stdout),

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { minimalEnv } from "../../support/child-env.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -19,7 +20,7 @@ export const spawnHostProcess = (
 ) => {
   const child = spawn(program, args, {
     cwd: root,
-    env: { PATH: process.env["PATH"] ?? "", DEMO: "0", PORT: "0", ...env },
+    env: { ...minimalEnv, DEMO: "0", PORT: "0", ...env },
     // Its own process group lets the test find every child process.
     detached: true,
   });
