@@ -5,13 +5,14 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { InvalidInput, StaleWrite } from "../../platform/pure/errors.ts";
+import { InvalidInput } from "../../platform/pure/errors.ts";
 import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { LinkProblemPage } from "../../auth/link-problem.page.tsx";
 import { composeDecision } from "../document/compose-decision.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import type { Signer } from "../signer/signer.rules.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { approveDecision, resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
 import {
   changedDraftParts,
@@ -48,7 +49,14 @@ const dependencies = [
 /**
  * Handles the chairman's signing link: shows the draft on GET and on POST signs it or sends it back.
  */
-export async function signDecision(
+export function signDecision(
+  deps: DepsFrom<typeof dependencies>,
+  request: LinkRequest,
+): Promise<Reply> {
+  return retryOnConflict(() => serveSignForm(deps, request));
+}
+
+async function serveSignForm(
   deps: DepsFrom<typeof dependencies>,
   request: LinkRequest,
 ): Promise<Reply> {
@@ -142,14 +150,8 @@ export async function signDecision(
   if (allow.length > 0 && !proven) return showForm(undefined, true);
   const by = proven ? "passkey" : "mailed-link";
   const approval = buildApproval(signer, link, { at, draft: draft.digest, by });
-  try {
-    await approveDecision(deps, decision, approval);
-    return seeOther(signPath);
-  } catch (error) {
-    // The decision changed since it was read, so handle the request again with the current state.
-    if (!(error instanceof StaleWrite)) throw error;
-    return signDecision(deps, request);
-  }
+  await approveDecision(deps, decision, approval);
+  return seeOther(signPath);
 }
 
 /** Builds the document from the same data as its PDF; undefined until that PDF exists. */

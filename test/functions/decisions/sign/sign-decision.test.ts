@@ -1,5 +1,6 @@
+import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import { parse } from "node-html-parser";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { buildSignatureRequestEmails } from "../../../../functions/decisions/signer/ask-signer.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { showDraft } from "../../../../functions/decisions/sign/show-draft.ts";
@@ -52,6 +53,19 @@ describe("the chairman's signing link", () => {
     return { action: "sign", shown };
   };
   const resumptions = () => deps.resumed.filter((one) => one.token === `parked for ${id}`);
+
+  it("gives up when the decision keeps changing under the signature", async () => {
+    const { page } = await openLink();
+    const shown = page.querySelector('input[name="shown"]')!.getAttribute("value")!;
+    const save = vi.spyOn(deps.decisions, "save");
+    onTestFinished(() => {
+      save.mockRestore();
+    });
+    for (let attempt = 0; attempt < 20; attempt += 1)
+      save.mockRejectedValueOnce(new StaleWrite("Changed"));
+    await expect(openLink({ action: "sign", shown })).rejects.toThrow(StaleWrite);
+    expect((await deps.getDecision(id)).state).toBe("waiting");
+  });
 
   it("shows the draft decision, the requester, the next steps and a single button", async () => {
     const { status, page, text } = await openLink();
