@@ -39,6 +39,12 @@ it("lists the officer's awards by grantor", async () => {
   ]);
 });
 
+it.each(["openapi.json", "awards", "seasons"])("keeps the API's %s national", async (path) => {
+  const { html, status } = await openAs(host, officer, `/api/v1/${path}`);
+  expect(status).toBe(200);
+  expect(html).not.toMatch(/"(COMMENDATION|MERIT_PM|dispatch|proposed|allianceId)"/u);
+});
+
 it("takes a giấy khen with one line of merit, and asks for that line", async () => {
   const start = `/nominations/new?season=${seasonId}&award=COMMENDATION`;
   const browser = await signedInBrowser(host.url, officer);
