@@ -96,6 +96,7 @@ const moveSeasons = async (
     const facts = {
       name: season.name,
       season: season.id,
+      ownedBy: successor.id,
       reason: mergerReason(predecessor, successor),
     };
     await registry.saveEdit(

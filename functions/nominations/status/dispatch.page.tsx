@@ -16,9 +16,14 @@ export const DispatchActions = ({ pageContext, nomination, holders }: Nomination
   const { language, viewer } = pageContext;
   if (!holders.some(({ id }) => id === viewer?.person.id)) return null;
   const messages = traceMessages[language].dispatch;
+  const query = new URLSearchParams({
+    alliance: nomination.allianceId,
+    season: nomination.seasonId,
+    kind: nomination.award === "COMMENDATION" ? "decision" : "proposal",
+  });
   return (
     <div class="acts">
-      <ButtonLink href={routes.submissions()}>{messages.send}</ButtonLink>
+      <ButtonLink href={`${routes.submissions()}?${query.toString()}`}>{messages.send}</ButtonLink>
       <form method="post" action={routes.openTask()}>
         <CsrfField />
         <input type="hidden" name="task" value="reconsider" />

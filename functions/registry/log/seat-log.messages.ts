@@ -7,6 +7,7 @@ export const seatLogMessages = defineMessages({
     latest: (shown: number, all: number) => `${shown} việc gần nhất trong ${all} việc đã ghi.`,
     earlier: (shown: number, all: number) => `${shown} việc cũ hơn trong ${all} việc đã ghi.`,
     end: "Mã kiểm tra cuối",
+    provincial: "Đợt xét hoặc khối thi đua riêng của một tỉnh",
     none: "Chưa có gì được ghi.",
     back: "Về danh bạ",
     kinds: {
@@ -75,6 +76,7 @@ export const seatLogMessages = defineMessages({
     latest: (shown: number, all: number) => `The last ${shown} of ${all} entries.`,
     earlier: (shown: number, all: number) => `${shown} earlier entries of ${all}.`,
     end: "Last hash",
+    provincial: "A province’s own season or bloc",
     none: "Nothing has been recorded yet.",
     back: "Back to the registry",
     kinds: {

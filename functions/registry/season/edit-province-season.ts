@@ -74,6 +74,7 @@ export function editProvinceSeason(deps: SeasonDeps, request: AuthorisedRequest)
             facts: {
               name: season.name,
               season: season.id,
+              ownedBy: alliance.id,
               opens: season.opens,
               closes: season.closes,
             },

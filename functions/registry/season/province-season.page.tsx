@@ -61,6 +61,8 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
               hint: messages.between(formatShortDate(opens), formatShortDate(closes)),
             }))}
           />
+          <h2>{messages.next}</h2>
+          <LinkList items={listNextSteps(props)} />
         </section>
       )}
       {hasCurrent ? (
@@ -75,6 +77,23 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
       )}
     </Layout>
   );
+};
+
+const listNextSteps = ({ pageContext, seasons }: ListProps) => {
+  const messages = provinceSeasonMessages[pageContext.language];
+  const commending = seasons.find(({ awards }) => awards.includes("COMMENDATION"));
+  return [
+    ...(commending
+      ? [
+          {
+            href: `${routes.submissions()}?commend=${commending.id}`,
+            title: messages.commend,
+            hint: commending.name,
+          },
+        ]
+      : []),
+    { href: routes.submissions(), title: messages.submissions },
+  ];
 };
 
 export const EditProvinceSeasonPage = (props: Props & { readonly season: Season }) => {

@@ -88,11 +88,10 @@ async function findRevealingRoutes(email: string | undefined, methods = ["GET", 
           ...(method === "POST" && { body: new URLSearchParams({ ...fields, nonce }) }),
         });
         expect(status, `${method} ${path}${query}`).toBeLessThan(500);
-        const isFile =
-          /X-Amz-Signature/iu.test(headers.get("location") ?? "") ||
-          (status === 200 && !/html|json/u.test(headers.get("content-type") ?? ""));
+        const isServed = status === 200 || /X-Amz-Signature/iu.test(headers.get("location") ?? "");
         const namesRecord = records.ids.some((id) => path.includes(id));
-        if (text.includes(secret) || (namesRecord && isFile)) revealing.add(`${method} ${pattern}`);
+        if (text.includes(secret) || (namesRecord && isServed))
+          revealing.add(`${method} ${pattern}`);
       }
     }
   }
@@ -114,7 +113,9 @@ it("reaches the records as the province's own reviewer", async () => {
       "GET /nominations/{id}",
       "GET /nominations/{id}/files/{file}",
       "GET /nominations/{id}/returns/{visit}/notice.pdf",
+      "GET /earlier-awards/{id}",
       "GET /province/seasons/{season}",
+      "GET /submissions/{id}",
       "GET /review/{link}/{nomination}/{seen}",
       "GET /review/{link}/{nomination}/{seen}/files/{file}",
     ]),

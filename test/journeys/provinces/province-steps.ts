@@ -69,7 +69,8 @@ export async function nominate(
   if (until === "draft") return id;
   await submitNomination(host.url, id, officer);
   await host.settled();
-  if (until === "appraised") await reviewByMail(host.url, giaLai.reviewer, name, { answer: "approve" });
+  if (until === "appraised")
+    await reviewByMail(host.url, giaLai.reviewer, name, { answer: "approve" });
   await host.settled();
   return id;
 }

@@ -1,4 +1,5 @@
 // @module-tag full
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
@@ -48,8 +49,11 @@ it.each(["openapi.json", "awards", "seasons"])("keeps the API's %s national", as
 it("takes a giấy khen with one line of merit, and asks for that line", async () => {
   const start = `/nominations/new?season=${seasonId}&award=COMMENDATION`;
   const browser = await signedInBrowser(host.url, officer);
-  const details = await browser.send(await browser.open(start), ({ fields }) => fields.has("id"), { who: "unit" });
-  const save = (merit: string) => browser.send(details, ({ fields }) => fields.has("merit"), { merit });
+  const details = await browser.send(await browser.open(start), ({ fields }) => fields.has("id"), {
+    who: "unit",
+  });
+  const save = (merit: string) =>
+    browser.send(details, ({ fields }) => fields.has("merit"), { merit });
   expect((await save("")).text).toContain("Chưa nộp được");
   const check = await save("Dẫn đầu về liên kết tiêu thụ");
   const sent = await browser.send(check, ({ action }) => action.endsWith("/submit"));
@@ -104,16 +108,27 @@ it("takes a national unit's State award through the council to the desk, without
   const start = `/nominations/new?season=${season}&award=LABOUR_ORDER_3`;
   expect((await openAs(host, officer, start)).status, "a cooperative").toBe(404);
   const name = "Đỗ Huân Chương";
-  const id = await nominate(host, { name, award: "LABOUR_ORDER_3", season, officer: email }, "submitted");
+  const id = await nominate(
+    host,
+    { name, award: "LABOUR_ORDER_3", season, officer: email },
+    "submitted",
+  );
   await reviewByMail(host.url, demoUsers.desk, name, { answer: "approve", score: "95" });
   const title = "Xét Huân chương";
   const plan = { season, title, candidates: [name], date: "2022-10-16", time: "17:00", note: "" };
-  const sessionId = await openSession(host.url, { ...plan, opener: demoUsers.desk, body: "council" });
+  const sessionId = await openSession(host.url, {
+    ...plan,
+    opener: demoUsers.desk,
+    body: "council",
+  });
   for (const member of demoUsers.council) await castByMail(host.url, member, title, () => "agree");
   await host.settled();
   const stored = await findStored(id);
   expect(stored).toMatchObject({ current: 2, holder: { role: "desk" } });
   expect(stored).not.toHaveProperty("decisionId");
+  const proposals = `/submissions?alliance=${nationalAllianceId}&season=${season}&kind=proposal`;
+  expect((await openAs(host, demoUsers.desk, proposals)).text).toContain(name);
+  expect((await openAs(host, reviewer, proposals)).text).not.toContain(name);
   expect((await openAs(host, demoUsers.desk, `/api/v1/sessions/${sessionId}`)).status).toBe(200);
 }, 120_000);
 

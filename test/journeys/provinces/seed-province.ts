@@ -6,6 +6,12 @@ import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
 import type { SeasonHost } from "../season-host.ts";
 import { giaLai, nominate, submitAs } from "./province-steps.ts";
+import {
+  drawSubmission,
+  packBundle,
+  recordAnswer,
+  sendAsScan,
+} from "../../../infra/scenarios/demo/steps/submission.ts";
 
 /** Part of the name of every provincial record, and of nothing else. */
 export const secret = "Zơrâm";
@@ -28,14 +34,20 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
   const award = "MERIT_PROVINCE";
   const draft = await nominate(host, { name: `Siu ${secret} Nháp`, award }, "draft");
   const waiting = await nominate(host, { name: `Siu ${secret} Chờ`, award }, "submitted");
+  const proposed = await nominate(host, { name: `Siu ${secret} Xong`, award }, "appraised");
+  const submission = await proposeAndRecordAnswer(host, proposed);
   const appraised = await nominate(host, { name: `Siu ${secret} Trình`, award }, "appraised");
   const returned = await nominate(host, { name: `Siu ${secret} Trả`, award }, "submitted");
-  await reviewByMail(host.url, reviewer, `${secret} Trả`, { answer: "return", slot: "text", reason: "Thiếu số liệu" });
+  await reviewByMail(host.url, reviewer, `${secret} Trả`, {
+    answer: "return",
+    slot: "text",
+    reason: "Thiếu số liệu",
+  });
   const list = await uploadPeopleList(host);
   await host.settled();
 
   const items = await host.items("work");
-  const nominations = [draft, waiting, appraised, returned];
+  const nominations = [draft, waiting, appraised, returned, proposed];
   const partsOf = Object.fromEntries(
     nominations.map((id) => {
       const rows = items.filter(({ PK }) => PK === `NOMINATION#${id}`);
@@ -45,6 +57,7 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
     }),
   );
   const parts = Object.values(partsOf);
+  const granted = String(items.find(({ SK }) => SK.startsWith("AWARD-ENTRY#"))!["id"]);
   const placed = { season: seasonId, alliance: allianceId, year: "2022" };
   return {
     byParameter: {
@@ -61,36 +74,73 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
       "{unit}": ["htx-nam-yang"],
       "{cluster}": ["1"],
       "sessions/{id}": ["1"],
-      "submissions/{id}": ["1"],
-      "earlier-awards/{id}": ["1"],
+      "submissions/{id}": [submission],
+      "earlier-awards/{id}": [granted],
     },
     partsOf,
     fields: [
-      { ...placed, award, answer: "reject", reason: "Không phải của tỉnh này", closes: "2022-12-30" },
+      {
+        ...placed,
+        award,
+        answer: "reject",
+        reason: "Không phải của tỉnh này",
+        closes: "2022-12-30",
+      },
       { ...placed, award, id: "n-0000000000000001", who: "unit", unit: "htx-nam-yang" },
       { task: "reconsider", subject: appraised, listed: appraised, number: "9", signer: "A Lê" },
       { season: seasonId },
+      { ...placed, kind: "proposal", listed: appraised, number: "9", signer: "A Lê" },
+      { commend: seasonId, lines: "HTX Nam Yang", number: "9", signer: "A Lê" },
     ],
-    ids: [...nominations, list],
+    ids: [...nominations, list, submission, granted, seasonId],
   };
+}
+
+async function proposeAndRecordAnswer(host: SeasonHost, nominationId: string): Promise<string> {
+  const reviewer = await signedInBrowser(host.url, giaLai.reviewer);
+  const status = await reviewer.open(`/nominations/${nominationId}`);
+  const listUrl = status.links.find(({ text }) => text === "Lập tờ trình")!.href;
+  const drawn = await drawSubmission(reviewer, listUrl, {
+    number: "7",
+    signer: "Trần Thị Bình",
+    dossiers: 1,
+  });
+  const sent = await sendAsScan(reviewer, drawn);
+  await host.settled();
+  await packBundle(reviewer, sent);
+  await recordAnswer(reviewer, sent, {
+    number: "614/QĐ-UBND",
+    date: "03/10/2022",
+    granted: nominationId,
+  });
+  return new URL(sent.url).pathname.split("/").at(-1)!;
 }
 
 async function uploadPeopleList({ url }: SeasonHost): Promise<string> {
   const browser = await signedInBrowser(url, giaLai.officer);
-  const page = await browser.open(`/nominations/lists/new?season=${giaLai.seasonId}&award=MERIT_PROVINCE`);
+  const page = await browser.open(
+    `/nominations/lists/new?season=${giaLai.seasonId}&award=MERIT_PROVINCE`,
+  );
   const sheet = `Họ và tên;Chức vụ, đơn vị công tác;Tóm tắt thành tích\nSiu ${secret} Bảng;Kế toán;Giữ sổ 20 năm`;
-  const checked = await browser.upload(page.forms.find(({ multipart }) => multipart)!, {
-    fileName: "danh-sach.csv",
-    mediaType: "text/csv",
-    bytes: Buffer.from(sheet),
-  });
+  const checked = await browser.upload(
+    page.forms.find(({ multipart }) => multipart)!,
+    {
+      fileName: "danh-sach.csv",
+      mediaType: "text/csv",
+      bytes: Buffer.from(sheet),
+    },
+  );
   return new URL(checked.url).pathname.split("/").at(-1)!;
 }
 
 /** Gives people outside the province live links to review, vote and sign in national seasons. */
 export async function seedOutsiders(host: SeasonHost): Promise<void> {
   const { url } = host;
-  const flag = { nominee: "htx-cong-bang-po-ko", season: "co-thi-dua-2022", award: "FLAG_VCA" } as const;
+  const flag = {
+    nominee: "htx-cong-bang-po-ko",
+    season: "co-thi-dua-2022",
+    award: "FLAG_VCA",
+  } as const;
   const { name } = await createSubmittedNomination(host, flag);
   await reviewByMail(url, demoUsers.reviewerIn["Kon Tum"], name, { answer: "approve" });
   await openSession(url, {

@@ -9,7 +9,14 @@ import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts"
 import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
 
 const members = ["htx-po-ko", "htx-khac", "htx-kon-tum"];
-const bloc = { id: "lm-kon-tum-1", allianceId: "lm-kon-tum", name: "Khối 1", year: 2022, members, leader: "htx-khac" };
+const bloc = {
+  id: "lm-kon-tum-1",
+  allianceId: "lm-kon-tum",
+  name: "Khối 1",
+  year: 2022,
+  members,
+  leader: "htx-khac",
+};
 
 let deps: StoredFixture;
 let restore: () => void;
@@ -49,7 +56,9 @@ const post = async (fields: Record<string, string>, season?: string, who = "lan"
 
 it("opens one season for a form that is sent twice, in the province's list only", async () => {
   expect([(await post({})).status, (await post({})).status]).toEqual([303, 303]);
-  expect(await deps.registry.listSeasons("lm-kon-tum")).toMatchObject([{ id, meritsPerCluster: 2 }]);
+  expect(await deps.registry.listSeasons("lm-kon-tum")).toMatchObject([
+    { id, meritsPerCluster: 2 },
+  ]);
   expect(await deps.registry.listSeasons()).toEqual([]);
   expect((await post({}, undefined, "binh")).status, "the same name elsewhere").toBe(303);
 });
@@ -90,7 +99,10 @@ it("moves recent seasons to the successor of a merged alliance", async () => {
 
 it.each([
   ["a national award in a province's season", aProvincialSeason({ awards: ["FLAG_VCA"] })],
-  ["a province's award in a national season", { ...sampleRegistry.seasons[0], awards: ["COMMENDATION"] }],
+  [
+    "a province's award in a national season",
+    { ...sampleRegistry.seasons[0], awards: ["COMMENDATION"] },
+  ],
   ["a national season without a campaign", { ...sampleRegistry.seasons[0], campaignId: undefined }],
 ])("refuses a registry file with %s", (_what, season) => {
   expect(RegistryFile.safeParse({ seasons: [season] }).success).toBe(false);
