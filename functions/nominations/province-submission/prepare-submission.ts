@@ -13,7 +13,7 @@ import {
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { compareNominees } from "../../../schemas/values/name-order.ts";
 import { nameCharacters } from "../../../schemas/values/printable.ts";
-import { withErrors } from "../../platform/forms/form.rules.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -51,44 +51,42 @@ export async function prepareSubmission(deps: PrepareDeps, request: SenderReques
   const { alliance, season, kind, awaiting, drafts } = group;
   const today = toLocalDate(deps.clock.now());
   const definition = prepareForm(language, awaiting, today, { kind, allianceId: alliance.id });
-  if (!isPost) {
-    const draft =
-      kind === "proposal" ? drafts.find(({ id }) => id === query.get("draft")) : drafts[0];
-    const signer = (draft ?? submissions[0])?.signer;
-    const isInOtherDraft = (id: string) =>
-      drafts.some((one) => one !== draft && one.entries.some((entry) => entry.nominationId === id));
-    const form = definition.blank({
+  const draft =
+    kind === "proposal" ? drafts.find(({ id }) => id === query.get("draft")) : drafts[0];
+  const signer = (draft ?? submissions[0])?.signer;
+  const isInOtherDraft = (id: string) =>
+    drafts.some((one) => one !== draft && one.entries.some((entry) => entry.nominationId === id));
+  return serveForm(request, {
+    form: definition,
+    defaults: {
       addressee: draft?.addressee ?? getDefaultAddressee(alliance),
       number: draft && String(draft.number),
       date: today,
       signer: signer?.name,
       signsAs: signer?.signsAs ?? "own",
       listed: awaiting.map(({ id }) => id).filter((id) => !isInOtherDraft(id)),
-    });
-    return htmlReply(SubmissionsPage({ ...props, preparing: { group, form } }));
-  }
-  const form = definition.parse(request.form);
-  if (!form.values)
-    return htmlReply(SubmissionsPage({ ...props, preparing: { group, form } }), form.status);
-  const { signer, signsAs, listed, ...head } = form.values;
-  const result = await drawAndStore(deps, {
-    ...head,
-    alliance,
-    season,
-    kind,
-    signer: { name: signer, signsAs },
-    listed: awaiting.filter(({ id }) => listed.includes(id)),
-    existing: submissions.filter(({ allianceId }) => allianceId === alliance.id),
+    },
+    render: (form) => SubmissionsPage({ ...props, preparing: { group, form } }),
+    save: async ({ signer, signsAs, listed, ...head }) => {
+      const result = await drawAndStore(deps, {
+        ...head,
+        alliance,
+        season,
+        kind,
+        signer: { name: signer, signsAs },
+        listed: awaiting.filter(({ id }) => listed.includes(id)),
+        existing: submissions.filter(({ allianceId }) => allianceId === alliance.id),
+      });
+      if (result.outcome === "drawn") return `${pagePathname(pageContext)}/${result.id}`;
+      const messages = getSubmissionMessages(language, kind).prepare;
+      return {
+        errors:
+          result.outcome === "number-taken"
+            ? { number: messages.numberTaken }
+            : { listed: messages.unprintableText(nameCharacters(result.characters), result.text) },
+      };
+    },
   });
-  if (result.outcome === "drawn") return seeOther(`${pagePathname(pageContext)}/${result.id}`);
-  const messages = getSubmissionMessages(language, kind).prepare;
-  const refused = withErrors(
-    form,
-    result.outcome === "number-taken"
-      ? { number: messages.numberTaken }
-      : { listed: messages.unprintableText(nameCharacters(result.characters), result.text) },
-  );
-  return htmlReply(SubmissionsPage({ ...props, preparing: { group, form: refused } }), 422);
 }
 
 const isUndrawn = ({ drafts }: AwaitingGroup): boolean => drafts.length === 0;

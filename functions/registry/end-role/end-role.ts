@@ -3,6 +3,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -36,8 +37,9 @@ const maxDrafts = 20;
  */
 export async function endRole(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer, method, params, form }: SignedInRequest,
+  request: SignedInRequest,
 ): Promise<Reply> {
+  const { pageContext, viewer, method, params, form } = request;
   const { registry, clock } = deps;
   const seatParams = { role: params["role"], organisationId: params["organisation"] };
   const { data: seat } = Seat.safeParse(seatParams);
@@ -65,7 +67,6 @@ export async function endRole(
   const holders = organisationHolders.filter((entry) => entry.role.role === role);
   const people = holders.map((entry) => entry.person);
   const definition = endRoleForm(pageContext.language, people, today);
-  const parsed = definition.parse(form);
   const leavingId = form.get("from");
   const back = administrator ? routes.registry() : routes.registryOrganisation(organisationId);
   const redirect = seeOther(`${back}?said=ended`);
@@ -76,13 +77,6 @@ export async function endRole(
     back,
     canHandOver: administrator !== undefined,
     holders: people,
-    form:
-      method === "GET"
-        ? definition.blank({
-            from: people.length === 1 ? people[0]?.id : undefined,
-            until: today,
-          })
-        : parsed,
     vacancy: vacancyAfterLeaving(role, organisationHolders),
     held: {
       names: held?.items.map(({ nominee }) => labelNominee(nominee)) ?? [],
@@ -95,55 +89,65 @@ export async function endRole(
     formVersion: form.get("shown") ?? String(version),
     approvers: needsApproval ? approvers.map((approver) => approver.person.name) : undefined,
   };
-  if (method === "GET") return htmlReply(EndRolePage(pageProps));
-  // The form was resubmitted and the role has already ended.
-  const allTerms = await registry.listSeatsByOrganisation(organisationId);
-  const hasEnded = allTerms.some(
-    (entry) => entry.role === role && entry.personId === leavingId && entry.until !== undefined,
-  );
-  if (hasEnded && !holders.some((entry) => entry.person.id === leavingId)) return redirect;
   const rejectLastAdministrator = () =>
-    htmlReply(EndRolePage({ ...pageProps, vacancy: "administrator" }), 409);
-  if (pageProps.vacancy === "administrator") return rejectLastAdministrator();
+    htmlReply(
+      EndRolePage({ ...pageProps, form: definition.parse(form), vacancy: "administrator" }),
+      409,
+    );
   const from = holders.find((entry) => entry.person.id === leavingId);
-  if (!parsed.values || !from) return htmlReply(EndRolePage(pageProps), 422);
-
-  const { until, reason } = parsed.values;
-  const isLastAdministrator = async () =>
-    role === "administrator" && endsLastAdministrator(deps, { personId: from.person.id, until });
-  if (await isLastAdministrator()) return rejectLastAdministrator();
-  if (!needsApproval) {
-    const precondition = async () => {
-      if (await isLastAdministrator())
-        throw new StaleWrite("Another administrator's seat ended meanwhile");
-    };
-    try {
-      await endSeat(deps, {
-        holding: from,
-        until,
-        reason,
-        actor: actorFromSeat(actingSeat),
-        precondition,
-      });
-    } catch (error) {
-      // The seat already ends on or before that day.
-      if (!(error instanceof IllegalMove)) throw error;
-    }
-    return redirect;
+  if (method === "POST") {
+    // The form was resubmitted and the role has already ended.
+    const allTerms = await registry.listSeatsByOrganisation(organisationId);
+    const hasEnded = allTerms.some(
+      (entry) => entry.role === role && entry.personId === leavingId && entry.until !== undefined,
+    );
+    if (hasEnded && !from) return redirect;
+    if (pageProps.vacancy === "administrator") return rejectLastAdministrator();
   }
-  const proposed = await proposeChange(deps, {
-    by: { person, seat: actingSeat },
-    seat,
-    leaving: from.person,
-    next: from.person,
-    signsAs: undefined,
-    reason,
-    formVersion: pageProps.formVersion,
-    ends: until,
+  return serveForm(request, {
+    form: definition,
+    defaults: { from: people.length === 1 ? people[0]?.id : undefined, until: today },
+    render: (state) => EndRolePage({ ...pageProps, form: state }),
+    save: async ({ until, reason }, posted) => {
+      if (!from) return { errors: {} };
+      const isLastAdministrator = async () =>
+        role === "administrator" &&
+        endsLastAdministrator(deps, { personId: from.person.id, until });
+      if (await isLastAdministrator()) return rejectLastAdministrator();
+      if (!needsApproval) {
+        const precondition = async () => {
+          if (await isLastAdministrator())
+            throw new StaleWrite("Another administrator's seat ended meanwhile");
+        };
+        try {
+          await endSeat(deps, {
+            holding: from,
+            until,
+            reason,
+            actor: actorFromSeat(actingSeat),
+            precondition,
+          });
+        } catch (error) {
+          // The seat already ends on or before that day.
+          if (!(error instanceof IllegalMove)) throw error;
+        }
+        return redirect;
+      }
+      const proposed = await proposeChange(deps, {
+        by: { person, seat: actingSeat },
+        seat,
+        leaving: from.person,
+        next: from.person,
+        signsAs: undefined,
+        reason,
+        formVersion: pageProps.formVersion,
+        ends: until,
+      });
+      return proposed.outcome === "proposed"
+        ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
+        : htmlReply(EndRolePage({ ...pageProps, form: posted, approvers: [] }), 409);
+    },
   });
-  return proposed.outcome === "proposed"
-    ? seeOther(`${routes.registry()}?proposed=${proposed.proposal.id}#proposals`)
-    : htmlReply(EndRolePage({ ...pageProps, approvers: [] }), 409);
 }
 
 export const handler = page({
