@@ -45,6 +45,7 @@ it("draws nothing if a name from the registry would print with a box", async () 
   }));
   const deps = stubDeps({
     clock: { now: () => "2022-10-20T02:00:00.000Z" },
+    hasher: (text: unknown) => String(text),
     registry: registryInMemory({ ...sampleRegistry, organisations }),
     nominations: { findMany: () => Promise.resolve([appraised]) },
     submissions: {
