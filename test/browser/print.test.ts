@@ -3,6 +3,7 @@ import { PDFDocument } from "pdf-lib";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
+import { renderPages } from "../functions/adapters/pdf/render-pages.ts";
 import { launchBrowser } from "./browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 
@@ -38,4 +39,36 @@ it("prints a verified decision on one sheet", async () => {
   await visit.page.goto(decision);
   const printed = await PDFDocument.load(await visit.page.pdf({ format: "A4" }));
   expect(printed.getPageCount()).toBe(1);
+});
+
+/** An A4 sheet without the stylesheet's margins, in CSS pixels. */
+const printArea = { width: 643, height: 1009 };
+
+/** Prints the review with the end of its first sheet `belowPx` under the top of an element. */
+async function printBrokenAt(selector: string, belowPx: number): Promise<string[]> {
+  await using visit = await openBrowserPage(browser, url, { viewport: printArea });
+  const { page } = visit;
+  await page.goto(links.review);
+  await page.emulateMedia({ media: "print" });
+  await page.evaluate(`{
+    const element = document.querySelector("${selector}");
+    const main = document.querySelector("main");
+    for (const fold of document.querySelectorAll(".fold")) if (!fold.contains(element)) fold.remove();
+    main.style.paddingTop = "0";
+    main.style.paddingTop = ${printArea.height - belowPx} - element.getBoundingClientRect().top + "px";
+  }`);
+  return renderPages(await page.pdf({ format: "A4" }), 10).map(({ lines }) =>
+    lines.map(({ text }) => text).join(" "),
+  );
+}
+
+it("prints the total of a score table once, after its last row", async () => {
+  const sheets = await printBrokenAt("table:has(tfoot)", 200);
+  expect(sheets.map((text) => text.includes("Tiêu chí")).slice(0, 2)).toEqual([true, true]);
+  expect(sheets.map((text) => text.includes("Cộng")).slice(0, 2)).toEqual([false, true]);
+});
+
+it("keeps a score on the sheet of its label", async () => {
+  const sheets = await printBrokenAt(".scores", 28);
+  expect(sheets.find((text) => text.includes("Kiểm tra chéo"))).toContain("/100");
 });

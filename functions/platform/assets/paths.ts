@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.4d88f7493cce.css",
+  stylesheet: "/assets/stylesheet.cf80c870b7c9.css",
   upload: "/assets/upload.2d9cb0603e4f.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",
