@@ -1,0 +1,107 @@
+import { jsx } from "hono/jsx";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { dynamoSubmissions } from "../../../../functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier-view/dossier-parts.page.tsx";
+import { issueSubmission } from "../../../../functions/nominations/province-submission/issue-submission.ts";
+import type { SubmissionStore } from "../../../../functions/ports/submissions.ts";
+import { localConfig } from "../../../../infra/local/host/local-config.ts";
+import { anAcceptedFile } from "../../../support/a-nomination.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
+import { anId } from "../../../support/a-session.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { renderComponent } from "../../../support/render-component.tsx";
+import { voteFixture } from "../../votes/vote-fixture.ts";
+
+const id = anId("t", 1);
+const nominationId = anId("n", 1);
+let deps: Awaited<ReturnType<typeof voteFixture>>;
+let submissions: SubmissionStore;
+
+beforeEach(async () => {
+  deps = await voteFixture();
+  submissions = dynamoSubmissions(dynamoWorkTable(localConfig.tables.work));
+  const { nominee } = await deps.nominate(1, "kon-tum");
+  const sha256 = "0".repeat(64);
+  const file = { name: "to-trinh.pdf", mediaType: "application/pdf", key: "k", versionId: "1" };
+  await submissions.save(
+    {
+      id,
+      allianceId: "lm-kon-tum",
+      seasonId: "nam-2022",
+      issuer: "Liên minh Hợp tác xã tỉnh Kon Tum",
+      number: 7,
+      date: "2022-10-10",
+      signer: { name: "Lê An", signsAs: "own" },
+      entries: [{ nominationId, name: nominee.name, dossierVersion: 1 }],
+      contentHash: sha256,
+      drawn: { ...file, type: "pdf", sha256 },
+      state: "drawn",
+      createdAt: deps.clock.now(),
+      version: 0,
+    },
+    [anAcceptedFile(id, "submission-letter", { type: "png" })],
+  );
+});
+afterEach(() => deps.close());
+
+const request = (overrides: Parameters<typeof aPageRequest>[0], store = submissions) =>
+  issueSubmission(
+    {
+      ...deps,
+      submissions: store,
+      files: { createViewUrl: (file) => Promise.resolve(`/${file.key}/${file.versionId}`) },
+    },
+    {
+      ...aPageRequest({ params: { id }, ...overrides }),
+      seats: [{ role: "reviewer", organisationId: "lm-kon-tum", personId: "lan" }],
+      through: "session",
+      backUrl: "/",
+    },
+  );
+const click = (store = submissions) =>
+  request({ method: "POST", form: new URLSearchParams("how=scan") }, store);
+
+it("accepts a second click that read the draft before the first one issued it", async () => {
+  let first: ReturnType<typeof click> | undefined;
+  const second = await click({
+    ...submissions,
+    isNumberTaken: async (number) => {
+      await (first ??= click());
+      return submissions.isNumberTaken(number);
+    },
+  });
+  expect([(await first)?.status, second.status]).toEqual([303, 303]);
+  const events = await deps.nominations.listEvents(nominationId);
+  expect(events.filter(({ kind }) => kind === "submission-issued")).toHaveLength(1);
+});
+
+it("keeps the facts of its day when its alliance, unit and reviewer are edited", async () => {
+  await click();
+  const read = async () => ({
+    page: parsePage(await request({})).text,
+    file: parsePage(await request({ query: new URLSearchParams("file=drawn") })).location,
+    inDossier: renderComponent(
+      jsx(ProvinceSubmissionFiles, {
+        nomination: await deps.nominations.find(nominationId),
+        at: "",
+      }),
+    ),
+  });
+  const before = await read();
+  expect(before).toEqual({
+    page: expect.stringMatching(/tỉnh Kon Tum.*Lê An.*HTX kon-tum/u),
+    file: "/k/1",
+    inDossier: expect.stringContaining("07/TTr-LMHTX"),
+  });
+  deps.setNow("2023-01-05T03:00:00.000Z");
+  const units = await deps.registry.findOrganisations(["lm-kon-tum", "htx-kon-tum"]);
+  await deps.registry.saveEdit(
+    {
+      organisations: units.map((unit) => ({ ...unit, name: `${unit.id} mới`, place: "xã Mới" })),
+      people: [{ id: "lan", name: "Y Mới", email: "lan@kontum.example" }],
+    },
+    { kind: "corrected", actor: { kind: "system" }, facts: {} },
+  );
+  expect(await read()).toEqual(before);
+});
