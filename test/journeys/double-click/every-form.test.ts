@@ -12,9 +12,16 @@ import { cases, registerWebhook } from "../../rehearsal/cases.ts";
 import { paperworkCases } from "../../rehearsal/paperwork-cases.ts";
 import { type SeasonHost, startSeasonHost } from "../season-host.ts";
 import { playTie, settleTie } from "../votes/play-cluster.ts";
-import { playCouncil } from "../votes/play-council.ts";
+import { playCouncil, playEarlyClose } from "../votes/play-council.ts";
 import { doubleClickEveryForm, type DoubleClickLog, findDuplicates } from "./double-click.ts";
-import { commitSheet, listOtherForms, sendForms } from "./other-forms.ts";
+import {
+  answerAtReviewLink,
+  commitSheet,
+  listOtherForms,
+  recogniseFile,
+  removeListFile,
+  sendForms,
+} from "./other-forms.ts";
 
 const accepted = new Set<string>();
 
@@ -59,6 +66,8 @@ it("acts once on the forms of a season and of the registry", async () => {
     for (const form of listOtherForms(season))
       await attempt(String(form[1]), () => sendForms(host.url, form));
     await attempt("commit a sheet", () => commitSheet(host.url));
+    await attempt("remove a list's file", () => removeListFile(host.url));
+    await attempt("recognise a file", () => recogniseFile(season));
     await assertFindsCopies(host);
   });
   expect(faults).toEqual([]);
@@ -66,6 +75,7 @@ it("acts once on the forms of a season and of the registry", async () => {
 
 it("acts once on ties, deputies, written opinions and paperwork", async () => {
   const faults = await playDoubled(async (host, attempt) => {
+    await attempt("answer at a review's link", () => answerAtReviewLink(host));
     for (const [name, play] of Object.entries(paperworkCases))
       await attempt(name, () => play(host));
     const registry = join(import.meta.dirname, "../votes/council-of-fifteen.json");
@@ -74,21 +84,14 @@ it("acts once on ties, deputies, written opinions and paperwork", async () => {
     await playCouncil(host);
     const link = await waitForEmailedLink(host.url, demoUsers.council[0]!, "chair", tie.title);
     await settleTie(host.url, link, [...tie.nominations.values()].slice(0, 2), "Điểm cao hơn.");
+    await playEarlyClose(host);
   });
   expect(faults).toEqual([]);
 });
 
-/** Routes that the tests above do not reach. A new route needs a case in other-forms.ts instead. */
-const notDoubled = [
-  "/nominations/lists/{list}/files",
-  "/registry/regulations/{regulation}",
-  "/review/{link}",
-  "/sessions/{id}/close",
-  "/verify",
-];
-
-it("has doubled every other form", () => {
+// A new route needs a case in other-forms.ts.
+it("has doubled every form", () => {
   const routes = Object.values<FunctionSpec>(manifest).flatMap((spec) => expandRoutes(spec));
   const left = routes.filter(({ method, key }) => method === "POST" && !accepted.has(key));
-  expect(left.map(({ path }) => path).toSorted()).toEqual(notDoubled);
+  expect(left.map(({ path }) => path).toSorted()).toEqual([]);
 });

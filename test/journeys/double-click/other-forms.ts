@@ -5,10 +5,15 @@ import {
   signedInBrowser,
 } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
-import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
+import { fetchEmailsTo, waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
 import { officerOf } from "../../browser/cooperatives.ts";
 import type { BrowserSeason } from "../../browser/seed-browser-season.ts";
-import { accepted, administrator } from "../../rehearsal/cases.ts";
+import { accepted, administrator, submit } from "../../rehearsal/cases.ts";
+import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
+import { waitForReviewPath } from "../../../infra/scenarios/demo/steps/reviews.ts";
+import { draftNomineeList } from "../../browser/send-list.ts";
+import { createSubmittedNomination } from "../create-nomination.ts";
+import type { SeasonHost } from "../season-host.ts";
 
 type Fields = Readonly<Record<string, string | readonly string[]>>;
 
@@ -93,6 +98,7 @@ export function listOtherForms({
       ["/registry/organisations", "/registry/requests/", ""],
       { answer: "confirmed" },
     ],
+    [administrator, ["/registry/proposals", "/registry/regulations/h-", ""], { reason }],
     [undefined, ["/", "/language"], { language: "en" }],
     [demoUsers.reviewerIn["Gia Lai"], "/province/seasons", { name: "Đợt bấm hai lần" }],
     [
@@ -182,6 +188,42 @@ export async function commitSheet(url: string): Promise<void> {
   accepted(
     await browser.send(preview, ({ action }) => action.includes("/registry/sheet/"), { reason }),
   );
+}
+
+export async function removeListFile(url: string): Promise<void> {
+  const officer = officerOf("htx-nam-yang");
+  const letter = readSampleDossier("htx-nam-yang", "FLAG_VCA").filter(
+    ({ slot }) => slot === "submission-letter",
+  );
+  const rows = "Họ và tên;Chức vụ;Thành tích\nKsor Bỏ;Thủ kho;Giữ kho 20 năm";
+  const path = `${await draftNomineeList(url, officer, letter, rows)}/files`;
+  const { html } = await (await signedInBrowser(url, officer)).open(path);
+  const remove = /name="remove" value="([^"]+)"/u.exec(html)?.[1] ?? "";
+  await submit(url, officer, path, { remove });
+}
+
+export async function recogniseFile({ url, decision }: BrowserSeason): Promise<void> {
+  const browser = createBrowser(url);
+  const bytes = await browser.download(`${decision}/decision.pdf`);
+  const form = (await browser.open("/verify")).forms.find(({ multipart }) => multipart);
+  if (!form) throw new Error("The verification page takes no file");
+  accepted(await browser.upload(form, { fileName: "qd.pdf", mediaType: "application/pdf", bytes }));
+}
+
+/** Answers at the link's own address, as the first release's page did. The province has no other review. */
+export async function answerAtReviewLink(host: SeasonHost): Promise<void> {
+  const { url } = host;
+  const reviewer = reviewerIn["Đắk Nông"];
+  const { name } = await createSubmittedNomination(host, {
+    nominee: "htx-cong-bang-thuan-an",
+    person: "A Một Mình",
+  });
+  const browser = createBrowser(url);
+  const page = await browser.open(await waitForReviewPath(url, reviewer, name));
+  const action = url + (await waitForEmailedLink(url, reviewer, "review", name));
+  const forms = page.forms.filter((form) => form.action === page.url);
+  const legacy = { ...page, forms: forms.map((form) => ({ ...form, action })) };
+  accepted(await browser.send(legacy, () => true, { answer: "approve" }));
 }
 
 function chooseFirstOptions({ html }: BrowserPage): Fields {
