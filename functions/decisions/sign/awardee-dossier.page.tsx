@@ -6,6 +6,7 @@ import type { RecordedAward } from "../../nominations/eligibility/declared-award
 import type { StageResult } from "../../nominations/evidence/stage-results.rules.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -23,7 +24,11 @@ export const AwardeeDossierPage = ({ pageContext, ...reading }: Props) => {
   const { nominee, award, province, scoreSheet } = reading.nomination;
   return (
     <Layout pageContext={pageContext} title={nominee.name} script="viewer">
-      <PageHead title={nominee.name} caption={shortAwardName(award)[language]} lead={province} />
+      <PageHead
+        title={labelNominee(nominee)}
+        caption={shortAwardName(award)[language]}
+        lead={province}
+      />
       <DossierReading
         {...reading}
         language={language}

@@ -8,6 +8,7 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { publishedResults } from "../../votes/results/secrecy.rules.ts";
 import { signMessages } from "./sign.messages.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly decision: Decision;
@@ -38,7 +39,7 @@ export const EvidenceCard = ({ decision, session }: Props) => {
       {decision.awardees.map(({ nominationId, nominee }) => (
         <li>
           <a href={`${pagePathname(pageContext)}/nominations/${nominationId}`} target="_blank">
-            {nominee.name}
+            {labelNominee(nominee)}
           </a>
           {describeVotes(nominationId)}
         </li>

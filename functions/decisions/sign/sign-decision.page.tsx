@@ -27,6 +27,7 @@ import { MissingSubmissionNotice } from "../../nominations/dossier-view/dossier-
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { EvidenceCard } from "./evidence.page.tsx";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -70,7 +71,7 @@ export const SignDecisionPage = (props: Props) => {
   const { language } = pageContext;
   const messages = signMessages[language];
   const due = formatDeadline(signatureDue(decision), pageContext);
-  const names = withdrawn.map(({ nominee }) => nominee.name).join("; ");
+  const names = withdrawn.map(({ nominee }) => labelNominee(nominee)).join("; ");
   if (!paper) {
     return (
       <Layout pageContext={pageContext} title={messages.nobodyTitle}>
@@ -81,7 +82,7 @@ export const SignDecisionPage = (props: Props) => {
   const blocker = (["frozen", "own"] as const).find((reason) => props[reason].length > 0);
   if (blocker) {
     const { title: blockedTitle, lead, next } = messages.blocked[blocker];
-    const blockingNames = props[blocker].map(({ nominee }) => nominee.name).join("; ");
+    const blockingNames = props[blocker].map(({ nominee }) => labelNominee(nominee)).join("; ");
     return (
       <Layout pageContext={pageContext} title={blockedTitle}>
         <PageHead title={blockedTitle} caption={season} lead={lead(blockingNames)} />

@@ -12,6 +12,7 @@ import { FreezeFacts } from "../../nominations/dossier-view/freeze-facts.page.ts
 import { activeFreeze } from "../../nominations/eligibility/freeze.rules.ts";
 import type { freezeForm } from "./freeze-form.rules.ts";
 import { freezeFormMessages } from "./freeze.messages.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -32,7 +33,7 @@ export const FreezeNominationPage = (props: Props) => {
   const { language } = pageContext;
   const messages = freezeFormMessages[language];
   const nominationPath = routes.nomination(nomination.id);
-  const over = nomination.nominee.name;
+  const over = labelNominee(nomination.nominee);
   if (nomination.state === "closed" || nomination.state === "draft") {
     const { title, next } = messages.stale[nomination.state];
     return (

@@ -8,6 +8,7 @@ import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { reassignForm } from "../actions/reassign.rules.ts";
 import { reassignMessages } from "./reassign.messages.ts";
 import { nominationFormId } from "../../nominations/routing/desk-actions.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -23,7 +24,10 @@ export const ReassignPage = ({ pageContext, nomination, holder, form }: Props) =
   return (
     <Layout pageContext={pageContext} title={messages.title}>
       <FormProblems form={form} />
-      <PageHead title={messages.title} lead={messages.lead(nomination.nominee.name, holder)} />
+      <PageHead
+        title={messages.title}
+        lead={messages.lead(labelNominee(nomination.nominee), holder)}
+      />
       <ConfirmStep
         action={pagePathname(pageContext)}
         submitLabel={messages.act}

@@ -8,6 +8,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { dossierMessages } from "../../nominations/dossier/dossier.messages.ts";
 import { nominationMessages } from "../../nominations/dossier/nomination.messages.ts";
 import { withdrawMessages } from "./withdraw.messages.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -26,7 +27,7 @@ export const WithdrawNominationPage = ({ pageContext, nomination, blocker }: Pro
   const { language } = pageContext;
   const messages = withdrawMessages[language];
   const nominationPath = routes.nomination(nomination.id);
-  const over = `${nomination.nominee.name} · ${getAward(nomination.award).name[language]}`;
+  const over = `${labelNominee(nomination.nominee)} · ${getAward(nomination.award).name[language]}`;
   if (blocker !== undefined) {
     const { title, next } = messages.blockers[blocker];
     const lead = next ?? nominationMessages[language].ended[nomination.ending ?? "lapsed"];

@@ -23,6 +23,7 @@ import {
 import { DocumentFolds, SubmissionFold } from "../dossier-view/dossier-reading.page.tsx";
 import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
 import type { listReviewForm } from "./review-form.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -86,7 +87,7 @@ const PartialResult = ({ pageContext, content, form, refused }: Props) => {
   const ticked = form.input.getAll("approve");
   const messages = reviewListMessages[pageContext.language];
   const names = content.pendingReviews.flatMap(({ nomination: { id, nominee } }) =>
-    refused.includes(id) ? [nominee.name] : [],
+    refused.includes(id) ? [labelNominee(nominee)] : [],
   );
   return (
     <>

@@ -12,6 +12,7 @@ import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { objectionForm } from "./object.rules.ts";
 import { objectionFormMessages } from "./object.messages.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -35,7 +36,7 @@ export const ObjectionFormPage = ({ pageContext, nomination, unit, form }: Props
       <PageHead title={messages.title} lead={messages.lead(until)} />
       <SummaryList
         rows={[
-          { label: messages.nominee, value: nominee.name },
+          { label: messages.nominee, value: labelNominee(nominee) },
           ...(nominee.name === unit ? [] : [{ label: messages.unit, value: unit }]),
           { label: messages.award, value: getAward(award).name[language] },
         ]}

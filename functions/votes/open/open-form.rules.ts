@@ -14,6 +14,7 @@ import {
 } from "../schedule/meeting-form.rules.ts";
 import { openingMessages } from "../schedule/opening.messages.ts";
 import type { SessionForm } from "../schedule/session-form.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 const { maxAgendaLines, maxAgendaLineLength, maxExplanationLength } = sessionRules;
 
@@ -51,9 +52,9 @@ export const openSessionForm = (
       nominations: changingList({
         label: messages.nominations,
         hint: messages.nominationsHint,
-        options: eligible.map(({ nominationId, name, award, province }) => ({
+        options: eligible.map(({ nominationId, name, position, award, province }) => ({
           value: nominationId,
-          label: name,
+          label: labelNominee({ name, position }),
           hint: `${shortAwardName(award)[language]} · ${province}`,
         })),
       }),

@@ -84,7 +84,7 @@ const Deadline = (props: Pick<Props, "now" | "task"> & { readonly language: Lang
       {due !== undefined && (
         <p>
           {isOverdue ? messages.missed : messages.due}{" "}
-          {kind === "ballot" || kind === "chair" || kind === "seat"
+          {["ballot", "chair", "seat", "turnout"].includes(kind)
             ? formatDateTime(due, language)
             : formatLongDate(toLocalDate(due), language)}
         </p>

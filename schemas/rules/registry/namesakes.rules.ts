@@ -37,9 +37,14 @@ export function inferNamesake(
   return { namesake: isTaken ? position : undefined, isCertain: isTaken };
 }
 
-/** Names a nominee in a list. A person has their position too, since names repeat. */
+/**
+ * Names a nominee in a list. A person has their position too, since names repeat, unless
+ * `distinguishNamesakes` has added it already.
+ */
 export function labelNominee({ name, position }: Pick<Nominee, "name" | "position">): string {
-  return position === undefined || position === "" ? name : `${name} (${position})`;
+  return position === undefined || position === "" || name.includes(`(${position}`)
+    ? name
+    : `${name} (${position})`;
 }
 
 type Listed = Pick<Candidate, "name" | "organisationName" | "position" | "province">;

@@ -8,6 +8,8 @@ import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { voteFixture } from "../../votes/vote-fixture.ts";
 import { aPerson, peopleListDriver } from "../people-list/people-list-fixture.ts";
+import { withdrawNomination } from "../../../../functions/desk/withdraw/withdraw-nomination.ts";
+import { openSessionRoute } from "../../../../functions/votes/open/open-session.ts";
 
 const name = "Nguyễn Văn Hùng";
 const organisationId = "htx-po-ko";
@@ -111,6 +113,20 @@ describe("people of one name in one unit", () => {
     expect(await draftedMark("Người khác", "Kế toán")).toBe("Kế toán");
   });
 
+  it("have their positions on the form that opens a vote, and where one is withdrawn", async () => {
+    await submit(1, "Giám đốc");
+    await submit(2, "Thủ kho");
+    const query = new URLSearchParams({ season: "nam-2022", body: "council" });
+    const opening = await openSessionRoute(deps, aSignedInRequest(signedInAs("desk"), { query }));
+    const params = { id: anId("n", 2) };
+    const withdrawal = await withdrawNomination(
+      deps,
+      aSignedInRequest(signedInAs("hoa"), { params }),
+    );
+    for (const reply of [opening, withdrawal])
+      expect(parsePage(reply).text).toContain(`${name} (Thủ kho)`);
+  });
+
   it("have their positions on the ballot", async () => {
     await submit(1, "Giám đốc");
     await submit(2, "Thủ kho");
@@ -121,6 +137,7 @@ describe("people of one name in one unit", () => {
     );
     expect(text).toContain(`${name} (Giám đốc)`);
     expect(text).toContain(`${name} (Thủ kho)`);
+    expect(deps.mails.at(-1)?.text).toContain(`${name} (Thủ kho) (Kon Tum)`);
   });
 });
 
