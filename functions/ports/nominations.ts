@@ -7,6 +7,7 @@ import type {
   NominationSummary,
   ListedNomination,
   Nomination,
+  ReportedNomination,
 } from "../../schemas/nominations/nomination.ts";
 import type { Objection } from "../../schemas/nominations/objection.ts";
 import type { ListedPerson, PeopleList } from "../../schemas/nominations/people-list.ts";
@@ -94,6 +95,8 @@ export type NominationStore = {
     /** A page cursor, or a timestamp to list only nominations created before it. */
     cursor?: string | { readonly before: Instant },
   ) => Promise<Page<Nomination>>;
+  /** Lists the report rows of all of a season's submitted nominations. For a province's season only. */
+  readonly listReported: (seasonId: string) => Promise<ReportedNomination[]>;
   /** Lists summaries of the nominations that an organisation created on or after `from`. */
   readonly listCreatedSince: (ownerId: string, from: LocalDate) => Promise<NominationSummary[]>;
   /**

@@ -38,5 +38,7 @@ export type PledgeStore = {
     allianceId: string,
     cursor?: string,
   ) => Promise<Page<Pledge>>;
+  /** Lists the ids of all the units in an alliance that have signed. */
+  readonly listPledgedIds: (campaignYear: CampaignYearKey, allianceId: string) => Promise<string[]>;
   readonly listPledgeSums: (campaignYear: CampaignYearKey) => Promise<PledgeSum[]>;
 };

@@ -1,5 +1,7 @@
+import type { DossierFile } from "../../schemas/files/dossier.ts";
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
+import type { BlocMeeting } from "../../schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "../../schemas/votes/session.ts";
 import type { Page } from "./paging.ts";
 
@@ -33,7 +35,23 @@ export type SessionStore = {
   readonly listByBody: (
     scope: Pick<SessionSummary, "seasonId" | "body" | "clusterId">,
     predicate: (head: SessionSummary) => boolean,
-  ) => Promise<{ readonly sessions: Session[]; readonly openings: number }>;
+  ) => Promise<{
+    readonly sessions: Session[] /** A bloc's meeting records, except drafts. */;
+    readonly meetings: BlocMeeting[];
+    readonly openings: number;
+  }>;
+  readonly findMeeting: (id: Id) => Promise<BlocMeeting | undefined>;
+  readonly listMeetings: (seasonId: string) => Promise<BlocMeeting[]>;
+  /** Lists every upload of a meeting's minutes, including refused and removed ones, oldest first. */
+  readonly listMeetingFiles: (id: Id) => Promise<DossierFile[]>;
+  /**
+   * Saves a meeting record and any changed files. With `openings` it counts as an opening of its
+   * bloc, so that no session starts at the same moment. Throws `StaleWrite` on a conflict.
+   */
+  readonly saveMeeting: (
+    meeting: BlocMeeting,
+    related?: { readonly files?: readonly DossierFile[]; readonly openings?: number },
+  ) => Promise<BlocMeeting>;
   /** Lists summaries of the given bodies' sessions whose nominees still await the outcome. */
   readonly listInProgress: (
     scope: readonly Pick<SessionSummary, "seasonId" | "body" | "clusterId">[],
@@ -46,7 +64,8 @@ export type SessionStore = {
     limit: number,
     cursor?: string,
   ) => Promise<Page<SessionSummary>>;
-  /** Lists sessions whose workflow is still running, by closing time. */
-  readonly listUnfinished: () => Promise<SessionSummary[]>;
+  /** Lists sessions whose workflow is still running, by closing time: the national ones, then the blocs'. */
+  readonly listUnfinished: (only?: "national") => Promise<SessionSummary[]>;
+  /** Lists the first national ones. */
   readonly listUnfinishedPage: (limit: number) => Promise<Page<SessionSummary>>;
 };

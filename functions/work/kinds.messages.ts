@@ -21,6 +21,9 @@ const vi = {
   councilSession: ["Mở phiên bỏ phiếu của Hội đồng", "hồ sơ", "Mở phiên"],
   sessionForLeader: ["Mở phiên bỏ phiếu thay cụm trưởng", "hồ sơ", "Mở phiên"],
   cluster: ["Xếp cụm thi đua", "hồ sơ", "Xếp cụm"],
+  blocSession: ["Tổ chức bình xét của khối", "hồ sơ", "Mở phiên hoặc ghi kết quả họp"],
+  blocMeeting: ["Xác nhận kết quả họp của khối", "hồ sơ", "Xem và xác nhận"],
+  bloc: ["Xếp khối thi đua", "hồ sơ", "Xếp khối"],
   decision: ["Lập quyết định để trình ký", "hồ sơ", "Lập quyết định"],
   objection: ["Trả lời ý kiến phản đối", "hồ sơ", "Trả lời ý kiến"],
   overdue: ["Đôn đốc nơi đang giữ", "hồ sơ", "Xem và xử lý"],
@@ -63,6 +66,9 @@ export const workLabels = defineMessages<Readonly<Record<WorkKind, Labels>>>({
     councilSession: ["Open the council’s vote", "dossiers", "Open a session"],
     sessionForLeader: ["Open the vote for a cluster’s leader", "dossiers", "Open a session"],
     cluster: ["Assign a cluster", "dossiers", "Set up clusters"],
+    blocSession: ["Hold the bloc’s vote", "dossiers", "Open a session or record a meeting"],
+    blocMeeting: ["Confirm a bloc’s meeting", "dossiers", "See and confirm"],
+    bloc: ["Assign a bloc", "dossiers", "Set up blocs"],
     decision: ["Draft the decision", "dossiers", "Draft the decision"],
     objection: ["Answer an objection", "dossiers", "Answer"],
     overdue: ["Chase the holder", "dossiers", "See and resolve"],
@@ -90,6 +96,8 @@ type DigestLine = (row: Readonly<Record<"count" | "due" | "group", string>>) => 
 /** The digest's line for a row, where it differs from the row's heading. */
 export const digestLines: Readonly<Partial<Record<WorkKind, DigestLine>>> = {
   clusterSession: ({ group, due }) => `Mở phiên bỏ phiếu: ${group}${due}`,
+  blocSession: ({ group, due }) => `Tổ chức bình xét: ${group}${due}`,
+  blocMeeting: ({ group, due }) => `Xác nhận kết quả họp: ${group}${due}`,
   councilSession: ({ group, due }) => `Mở phiên bỏ phiếu: ${group}${due}`,
   sessionForLeader: ({ group, due }) => `Mở phiên bỏ phiếu thay cụm trưởng ${group}${due}`,
   cluster: ({ group, due }) =>

@@ -55,7 +55,8 @@ export function listRequests(work: ListedWork, now: Instant): Task[] {
   // A silent province's review is moved, so that the desk is responsible for it.
   const wasMoved =
     deadline?.extensions?.at(-1)?.reason === "passed-on" &&
-    findResponsibleSeat(work)?.role === "desk";
+    findResponsibleSeat(work)?.role !== "officer" &&
+    (work.kind === "blocSession" || findResponsibleSeat(work)?.role === "desk");
   return [
     { ...work, isPassedOn: wasMoved },
     ...asked.map(({ seat, ...request }, index) => ({

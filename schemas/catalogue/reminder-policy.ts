@@ -50,6 +50,13 @@ export const waitPolicies = {
     passesTo: "desk",
     lapseAfter: stageLapseAfter,
   },
+  /** Opens a bloc's vote. The task moves to the province's reviewer, never to the desk. */
+  "bloc-leader": {
+    remindOn: [-3, 1, 3],
+    passOn: 5,
+    passesTo: "reviewer",
+    lapseAfter: stageLapseAfter,
+  },
   /** Appraises, opens the council's vote, drafts decisions and answers objections. */
   desk: { remindOn: [-1, 1, 3], passOn: 5, passesTo: "administrator", lapseAfter: stageLapseAfter },
   /** Signs. An administrator can appoint another signer, with a second approval. */

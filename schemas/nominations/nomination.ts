@@ -186,6 +186,8 @@ export const Nomination = z.object({
   /** What a grantor who decides on paper answered. */
   grantorAnswer: GrantorAnswer.optional(),
   clusterVotes: ClusterVotes.optional(),
+  /** The meeting record that lists it, while that awaits a reviewer who is not among its authors. */
+  blocMeeting: z.object({ id: Id, authorIds: z.array(Slug) }).optional(),
   /** Set once its bloc has chosen it. `meetingId` is set if the bloc decided in a meeting. */
   blocResult: z
     .object({ rank: PositiveInt, award: AwardCodeSchema, meetingId: Id.optional() })
@@ -247,6 +249,7 @@ export const ReportedNomination = Nomination.pick({
   province: true,
   standing: true,
   ending: true,
+  blocResult: true,
   ownScore: true,
   appraisedScore: true,
 });

@@ -37,7 +37,7 @@ export const ScoreSheet = z.object({
   /** When the unit last changed its own points. */
   at: Instant,
   lines: z.array(ScoreLine).min(1),
-  /** The alliance that was asked to check the points, and its deadline. */
+  /** The alliance, or in a bloc the unit, that was asked to check the points, and its deadline. */
   check: z.object({ allianceId: Slug, due: Instant }).optional(),
 });
 export type ScoreSheet = z.infer<typeof ScoreSheet>;

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { TableNote } from "../documents/table.ts";
 import { Mail } from "../messaging/mail.ts";
 import { Id, Instant, Slug } from "../primitives.ts";
-import { Organisation, Person, PersonRole } from "./registry.ts";
+import { Organisation, Person, PersonRole, Cluster } from "./registry.ts";
 
 export type UnitWithOfficers = {
   readonly organisation: Organisation;
@@ -25,6 +25,7 @@ export const RegistryImportChange = z.object({
   organisations: z.array(Organisation),
   people: z.array(Person),
   roles: z.array(PersonRole),
+  clusters: z.array(Cluster).optional(),
   mails: z.array(Mail),
 });
 export type RegistryImportChange = z.infer<typeof RegistryImportChange>;
@@ -46,6 +47,19 @@ export const RegistryImport = z.object({
   ending: z.array(z.string()),
   /** Some of the new names that differ from another unit's only in accents, with that name. */
   similar: z.array(z.object({ name: z.string(), resembles: z.string() })).optional(),
+  /** The blocs that it changes, with their leaders' names. One without members is dissolved. */
+  blocs: z
+    .array(
+      z.object({
+        id: Slug,
+        allianceId: Slug,
+        year: z.int(),
+        name: z.string(),
+        members: z.int(),
+        leader: z.string(),
+      }),
+    )
+    .optional(),
   /** What the reader skipped or converted. */
   notes: z.array(TableNote).readonly().optional(),
   /** Whether new officers are notified by email. */

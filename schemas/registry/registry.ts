@@ -129,6 +129,8 @@ export const Cluster = z.object({
   mergedMembers: z.array(Slug).optional(),
   leader: Slug,
   deputy: Slug.optional(),
+  /** A bloc that was given up. No list has it. */
+  dissolved: z.literal(true).optional(),
   formerly: FormerFacts.optional(),
 });
 export type Cluster = z.infer<typeof Cluster>;

@@ -117,10 +117,9 @@ export type NewSeatEvent = Pick<SeatEvent, "kind" | "at" | "actor" | "facts">;
 export const SeatLogHead = z.object({
   version: NonNegativeInt,
   chainHead: Digest,
-  /**
-   * The spreadsheet import of the last event. It must be fully written before anything else is
-   * logged.
-   */
+  /** The last import of an earlier release. It must be fully written before anything else is logged. */
   sheet: Id.optional(),
+  /** The imports that may be incomplete. Each is finished before a change that may touch its provinces. */
+  sheets: z.array(z.object({ id: Id, provinces: z.array(z.string()) })).optional(),
 });
 export type SeatLogHead = z.infer<typeof SeatLogHead>;

@@ -107,6 +107,7 @@ const awaitedParty = (nomination: WaitingNomination): WaitParty => {
   if (state === "returned") return "revision";
   if (route[current]?.name === "decision") return decisionId === undefined ? "desk" : "chairman";
   if (holder?.role === "desk") return "desk";
+  if (holder?.role === "officer") return "bloc-leader";
   if (holder?.role === "cluster-voter" && wait?.passedOn) return "desk";
   return holder?.role === "cluster-voter" ? "cluster-leader" : "reviewer";
 };

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Id, Instant } from "../primitives.ts";
+import { Id, Instant, Slug } from "../primitives.ts";
 import { Seat } from "../registry/registry.ts";
 
 /** A ballot's request ends within ten seconds. A receipt that is queued for longer was left behind. */
@@ -12,6 +12,8 @@ export type Outage = z.infer<typeof Outage>;
 /** A vote that too few had answered by half time, or that `closed` without a ballot. */
 export const SilentVote = z.object({
   sessionId: Id,
+  /** Set for a bloc's vote, of which the desk is not warned. */
+  allianceId: Slug.optional(),
   title: z.string(),
   since: Instant,
   closed: z.boolean(),

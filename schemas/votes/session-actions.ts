@@ -91,6 +91,8 @@ export const ChairDecision = z.object({
   reason: NonEmptyString,
   /** Exactly as many of the tied nominees as there were places left. */
   chosen: z.array(Id),
+  /** Those of `chosen` that a bloc proposes for the lesser award. */
+  runnersUp: z.array(Id).optional(),
 });
 export type ChairDecision = z.infer<typeof ChairDecision>;
 

@@ -33,10 +33,7 @@ import {
 import { RoundKey } from "../ballots/round-key.ts";
 import { ClusterVotes } from "../nominations/nomination.ts";
 
-/**
- * One member of a session's electorate. `findRecusals` lists the nominations from their own
- * organisation or province.
- */
+/** One member of a session's electorate. `findRecusals` lists whom they may not vote on. */
 export const Voter = z.object({
   personId: Slug,
   name: z.string(),
@@ -105,10 +102,7 @@ export const BallotAnswer = z.discriminatedUnion("choice", [
 ]);
 export type BallotAnswer = z.infer<typeof BallotAnswer>;
 
-/**
- * The tally for one nominee. `entries` has one shuffled item per ballot, with a code derived from
- * its receipt.
- */
+/** The tally for one nominee. `entries` are shuffled, with codes derived from the receipts. */
 export const CandidateResult = z.object({
   nominationId: Id,
   name: z.string(),
@@ -124,6 +118,8 @@ export const CandidateResult = z.object({
   needed: NonNegativeInt,
   unanimous: z.boolean(),
   rank: PositiveInt.optional(),
+  /** Chosen in a bloc after its flags, and so proposed for the award's `runnerUp`. */
+  runnerUp: z.literal(true).optional(),
   /** Set only if the share of women broke a tie and the report states it. */
   workers: WorkerCounts.optional(),
   /** `waiting`: nothing was decided, and the nomination waits for a later session. */
@@ -188,6 +184,8 @@ export const SessionSummary = z.object({
   id: Id,
   body: z.enum(["cluster", "council"]),
   clusterId: Slug.optional(),
+  /** Set if the cluster is a province's bloc: its alliance at the opening. */
+  allianceId: Slug.optional(),
   /** The voting body's name in documents and timelines. */
   bodyName: NonEmptyString,
   seasonId: Slug,
@@ -204,7 +202,9 @@ export const SessionSummary = z.object({
   /** `tied`: counted, and the chair was asked to break a tie for the last place. */
   state: z.enum(["open", "tied", "counted", "announced", "cancelled"]),
   /** The flag quota. Absent if no award on the list has a quota. */
-  flagPlaces: PositiveInt.optional(),
+  flagPlaces: NonNegativeInt.optional(),
+  /** A bloc's places after the flags. Only with these can `flagPlaces` be 0. */
+  meritPlaces: PositiveInt.optional(),
   openedBy: Slug,
   /** How many times its workflow was started. Set if an execution failed. */
   runs: PositiveInt.optional(),

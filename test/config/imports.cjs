@@ -33,9 +33,10 @@ const sharedFolders = {
     "status",
     "waiting",
   ],
-  votes: ["casting", "results", "schedule", "seats", "session", "turnout", "withdrawal"],
+  votes: ["casting", "minutes", "results", "schedule", "seats", "session", "turnout", "withdrawal"],
   decisions: ["archive", "document", "record", "signer"],
   registry: [
+    "blocs",
     "editing",
     "joining",
     "people",

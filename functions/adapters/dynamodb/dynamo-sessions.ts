@@ -1,10 +1,11 @@
-import * as z from "zod";
-import { Id } from "../../../schemas/primitives.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import { SessionSummary } from "../../../schemas/votes/session.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { SessionStore } from "../../ports/sessions.ts";
+import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
 import { keys, indexPartitions } from "./keys.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
@@ -13,6 +14,7 @@ import {
   SessionItem,
   StoredSession,
   buildSessionWrites,
+  BodySessionsRow,
 } from "./session-items.ts";
 
 /**
@@ -31,6 +33,8 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
     partition: indexPartitions.dueOf("SESSIONS"),
     projection,
   } as const;
+  // A national session's sort key starts with a date, and a bloc's with a letter.
+  const nationalQuery = { ...unfinishedQuery, prefix: "0", throughPrefix: "9" };
   const seasonQuery = (seasonId: string) => ({
     index: "byPlace" as const,
     partition: indexPartitions.placeOfSessions(seasonId),
@@ -76,7 +80,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
       const writes: TableWrite[] = [
         ...buildSessionWrites(session),
         {
-          put: { ...key, sessionIds, version: version + 1 },
+          put: { ...key, ...bodySessions, sessionIds, version: version + 1 },
           when: bodySessions ? { version } : "absent",
         },
       ];
@@ -100,8 +104,12 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
         ids.length > maxUnfilteredSessions
           ? (await loadSummaries(ids)).filter(predicate).map(({ id }) => id)
           : ids;
-      const loaded = await mapInBatches(idsToLoad, find);
+      const [loaded, meetings] = await Promise.all([
+        mapInBatches(idsToLoad, find),
+        table.getMany(BlocMeeting, (bodySessions?.meetingIds ?? []).map(meetingKey)),
+      ]);
       return {
+        meetings: meetings.filter(({ state }) => state !== "draft"),
         sessions: loaded.filter((session) => session !== undefined).filter(predicate),
         openings: bodySessions?.version ?? 0,
       };
@@ -113,12 +121,14 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
       return heads.filter(isSessionUnfinished);
     },
 
+    ...createMeetingMethods(table),
     listBySeason,
     listPageBySeason: (seasonId, limit, cursor) =>
       table.query(SessionSummary, { ...seasonQuery(seasonId), limit, cursor }),
 
-    listUnfinished: () => table.queryAll(SessionSummary, unfinishedQuery),
-    listUnfinishedPage: (limit) => table.query(SessionSummary, { ...unfinishedQuery, limit }),
+    listUnfinished: (only) =>
+      table.queryAll(SessionSummary, only ? nationalQuery : unfinishedQuery),
+    listUnfinishedPage: (limit) => table.query(SessionSummary, { ...nationalQuery, limit }),
   };
 };
 
@@ -127,9 +137,3 @@ const maxUnfilteredSessions = 3;
 
 /** DynamoDB's limit on items per transaction. */
 const maxTransactionItems = 100;
-
-/**
- * The sessions that a voting body has opened in a season. Its version makes one of two concurrent
- * openings fail.
- */
-export const BodySessionsRow = z.object({ sessionIds: z.array(Id), version: z.int().positive() });

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { Id } from "../../../schemas/primitives.ts";
 import {
   Candidate,
   CandidateResult,
@@ -24,7 +25,7 @@ export const buildSessionWrites = (session: Session): TableWrite[] => [
       placeSK: `${session.opensAt}#${session.id}`,
       ...(isUnfinished(session) && {
         duePK: indexPartitions.dueOf("SESSIONS"),
-        dueSK: `${session.closesAt}#${session.id}`,
+        dueSK: `${session.allianceId === undefined ? "" : "bloc#"}${session.closesAt}#${session.id}`,
       }),
       ...buildSessionItem(session),
     },
@@ -180,3 +181,13 @@ const chunkBySize = <Item>(items: readonly Item[]): Item[][] => {
   }
   return chunks;
 };
+
+/**
+ * The sessions that a voting body has opened in a season. Its version makes one of two concurrent
+ * openings fail.
+ */
+export const BodySessionsRow = z.object({
+  sessionIds: z.array(Id),
+  meetingIds: z.array(Id).optional(),
+  version: z.int().positive(),
+});

@@ -47,7 +47,7 @@ export async function downloadDesk(
     const [batch, undelivered, sessions, seasons] = await Promise.all([
       loadOpenNominations(deps, filter, cursor, batchSize),
       deps.mailRecords.listUndelivered(now),
-      deps.sessions.listUnfinished(),
+      deps.sessions.listUnfinished("national"),
       deps.registry.listSeasons(),
       // Prefetch: building the rows reads these from the request cache.
       deps.registry.listNonOfficerSeats(toLocalDate(now)),

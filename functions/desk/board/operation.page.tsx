@@ -37,7 +37,7 @@ export const OperationNotices = (props: OperationWarnings & { readonly language:
           <p>{messages.heldNext}</p>
         </Notice>
       )}
-      <SilentVoteNotices votes={silentVotes} />
+      <SilentVoteNotices votes={silentVotes.filter(({ allianceId }) => allianceId === undefined)} />
       {failures.size > 0 && (
         <Notice kind="warning" title={messages.failed}>
           <ul>

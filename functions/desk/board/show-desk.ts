@@ -75,7 +75,7 @@ export async function showDesk(
     showsOverview ? deps.stalls.listBySeverity(maxStalled, stalledCursor) : undefined,
     loadOpenNominations(deps, filter, cursor),
     deps.registry.listSeasons(),
-    deps.sessions.listUnfinished(),
+    deps.sessions.listUnfinished("national"),
     showsOverview
       ? deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("decisions") ?? undefined)
       : undefined,

@@ -1,4 +1,5 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -6,6 +7,7 @@ import { successorsOn } from "../../../schemas/rules/registry/successors.rules.t
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { clusterAfterMergers, type SuccessorMap } from "../../registry/units/mergers.rules.ts";
+import { moveBlocs } from "./move-blocs.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 import { type MergerDeps, transferAlliances, transferNomination } from "./transfer-merged.ts";
 
@@ -31,7 +33,7 @@ export async function applyAllianceMergers(
   if (pending.length > 0) {
     const openVotes = await loadOpenClusterVotes(deps);
     const clustersDone = await attempt("Apply mergers to clusters", () =>
-      updateClusters(deps, successors, openVotes),
+      updateClusters(deps, successors, pending, openVotes),
     );
     const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
     for (const successor of new Set(pending.flatMap(({ id }) => successors.get(id) ?? []))) {
@@ -58,7 +60,9 @@ export async function applyAllianceMergers(
 }
 
 const loadOpenClusterVotes = async ({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> => {
-  const heads = (await sessions.listUnfinished()).filter(({ body }) => body === "cluster");
+  const heads = (await sessions.listUnfinished("national")).filter(
+    ({ body }) => body === "cluster",
+  );
   const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
   return found.filter((session) => session !== undefined);
 };
@@ -70,12 +74,14 @@ const loadOpenClusterVotes = async ({ sessions }: Pick<Deps, "sessions">): Promi
 const updateClusters = async (
   { registry, clock }: MergerDeps,
   successors: SuccessorMap,
+  pending: readonly Organisation[],
   openVotes: readonly Session[],
 ): Promise<boolean> => {
   const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
   // A season may still be in progress two years later.
   const years = [-2, -1, 0, 1].map((offset) => thisYear + offset);
   const clusters = (await mapInBatches(years, (year) => registry.listClusters(year))).flat();
+  await moveBlocs({ registry }, successors, pending, years);
   const merged = clusters.filter(({ members }) => members.some((id) => successors.has(id)));
   const updatable = merged.filter(({ id }) => !openVotes.some(({ clusterId }) => clusterId === id));
   for (const cluster of updatable) {

@@ -1,5 +1,7 @@
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { Cluster, Seat } from "../../../schemas/registry/registry.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
@@ -30,11 +32,18 @@ export const createClusterReassigner = (
     if (stage?.stage !== "cluster-vote" || stage.kind !== "vote" || stage.answer) return undefined;
     if (isFrozen(nomination) || isCoveredBySession(unfinished, nomination, stage.stage))
       return undefined;
-    const next = clusterSeat(await cachedClusters(nomination.seasonId), nomination);
-    if (seatKey(next.holder) === seatKey(stage.holder)) return undefined;
+    const owner = isProvincial(nomination) ? nomination : {};
+    const next = clusterSeat(await cachedClusters(nomination.seasonId), nomination, owner);
+    const hasOtherBloc = isProvincial(nomination) && next.clusterId !== nomination.clusterId;
+    const isInPlace = seatKey(next.holder) === seatKey(stage.holder) || isWithReviewer(nomination);
+    if (nomination.blocMeeting || (isInPlace && !hasOtherBloc)) return undefined;
     const at = deps.clock.now();
     const due = dueAfterWorkingDays(at, getStageRule(stage.stage).workingDays);
-    const extended = extendDeadline(nomination, { to: due, at, reason: "reassigned" });
+    const { clusterId: _clusterId, ...extended } = extendDeadline(nomination, {
+      to: due,
+      at,
+      reason: "reassigned",
+    });
     const after = { ...extended, ...next, updatedAt: at };
     const updatedStage = { ...stage, holder: next.holder, due };
     const facts = {
@@ -58,5 +67,10 @@ const loadSeasonClusters = async (
   seasonId: string,
 ): Promise<readonly Cluster[]> => {
   const season = await registry.findSeason(seasonId);
-  return season ? registry.listClusters(season.year) : [];
+  return season ? registry.listClusters(season.year, season.allianceId) : [];
 };
+
+/** A silent bloc leader's vote stays with the reviewer to whom it has passed. */
+const isWithReviewer = ({ holder, wait }: Nomination): boolean =>
+  holder?.role === "reviewer" &&
+  wait?.extensions?.some(({ reason }) => reason === "passed-on") === true;

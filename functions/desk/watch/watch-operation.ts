@@ -164,6 +164,7 @@ const findSilentVotes = async (
     const vote = {
       sessionId: id,
       title: session.title,
+      ...(session.allianceId !== undefined && { allianceId: session.allianceId }),
       since: now,
       closed: silence === "closed",
       chair,

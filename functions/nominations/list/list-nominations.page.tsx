@@ -70,6 +70,13 @@ export const ListNominationsPage = (props: Props) => {
           </ButtonLink>
         </p>
       )}
+      {props.ownOrganisations.some(
+        ({ kind }) => kind !== "unit" && kind !== "national-alliance",
+      ) && (
+        <p>
+          <a href={routes.blocs()}>{messages.bloc}</a>
+        </p>
+      )}
       {waiting && (
         <section aria-labelledby="waiting">
           <h2 id="waiting">{messages.waiting}</h2>

@@ -2,6 +2,7 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 export const listMessages = defineMessages({
   vi: {
+    bloc: "Khối thi đua của đơn vị",
     title: "Hồ sơ của tôi",
     allianceTitle: "Hồ sơ của tỉnh",
     leadTodo: (count: number) => `Có ${count} việc cần ông/bà làm tiếp.`,
@@ -31,6 +32,7 @@ export const listMessages = defineMessages({
     registered: (year: number, unit: string) => `Đã đăng ký thi đua năm ${year}: ${unit}`,
   },
   en: {
+    bloc: "Your unit’s bloc",
     title: "My nominations",
     allianceTitle: "The province’s nominations",
     leadTodo: (count: number) =>

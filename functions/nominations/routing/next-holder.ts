@@ -78,7 +78,8 @@ const findDefaultHolder = async (
       return { holder: { role: "reviewer", organisationId: nomination.allianceId } };
     case "cluster-vote": {
       const season = await registry.findSeason(nomination.seasonId);
-      return clusterSeat(season ? await registry.listClusters(season.year) : [], nomination);
+      const clusters = season ? await registry.listClusters(season.year, season.allianceId) : [];
+      return clusterSeat(clusters, nomination, season);
     }
     case "appraisal":
     case "council-vote":

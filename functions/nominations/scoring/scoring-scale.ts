@@ -6,7 +6,11 @@ import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
+import {
+  clusterSeat,
+  competesIn,
+  competitorIn,
+} from "../../../schemas/rules/registry/cluster.rules.ts";
 import { pickCrossChecker, sumScoreColumn } from "./scores.rules.ts";
 
 /**
@@ -15,26 +19,30 @@ import { pickCrossChecker, sumScoreColumn } from "./scores.rules.ts";
  */
 export async function loadScoringScale(
   { registry }: Pick<Deps, "registry">,
-  { award, allianceId, seasonId }: Pick<Nomination, "allianceId" | "award" | "seasonId">,
+  {
+    award,
+    seasonId,
+    ...nomination
+  }: Pick<Nomination, "allianceId" | "award" | "ownerId" | "seasonId">,
 ): Promise<ScoringScale | undefined> {
   if (!getAward(award).required.includes("score-sheet")) return undefined;
   const season = await registry.findSeason(seasonId);
   if (!season) return undefined;
   const [clusters, scales] = await Promise.all([
-    registry.listClusters(season.year),
-    registry.listScales(season.year),
+    registry.listClusters(season.year, season.allianceId),
+    registry.listScales(season.year, season.allianceId),
   ]);
-  const { clusterId } = clusterSeat(clusters, { allianceId });
+  const { clusterId } = clusterSeat(clusters, nomination);
   return scales.find((scale) => scale.clusterId === clusterId);
 }
 
 /**
- * Assigns another alliance to cross-check a score sheet on submission, unless it is already checked
+ * Assigns another member to cross-check a score sheet on submission, unless it is already checked
  * or the cluster has voted.
  */
 export async function assignScoreChecker(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
-  { scoreSheet, allianceId, seasonId }: Nomination,
+  { scoreSheet, seasonId, ...nomination }: Nomination,
   stage: StageName,
 ): Promise<{ readonly scoreSheet?: ScoreSheet }> {
   if (!scoreSheet) return {};
@@ -43,9 +51,9 @@ export async function assignScoreChecker(
   if (!isBeforeVoteResult || sumScoreColumn(sheet.lines, "checked") !== undefined)
     return { scoreSheet };
   const season = await registry.findSeason(seasonId);
-  const clusters = season ? await registry.listClusters(season.year) : [];
-  const members = clusters.find((cluster) => cluster.members.includes(allianceId))?.members ?? [];
-  const checker = pickCrossChecker(members, allianceId);
+  const clusters = season ? await registry.listClusters(season.year, season.allianceId) : [];
+  const cluster = clusters.find((one) => competesIn(one, nomination));
+  const checker = cluster && pickCrossChecker(cluster.members, competitorIn(cluster, nomination));
   if (checker === undefined) return { scoreSheet: sheet };
   const due = dueAfterWorkingDays(clock.now(), scoreRules.workingDaysToCheck);
   return { scoreSheet: { ...sheet, check: { allianceId: checker, due } } };

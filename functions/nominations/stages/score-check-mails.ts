@@ -2,6 +2,7 @@ import { waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { NewLink } from "../../../schemas/auth/link.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { morningBeforeDue } from "../../../schemas/values/working-days.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -12,7 +13,8 @@ import { scoresAskedMail } from "./stages.mails.ts";
 
 /**
  * Builds the emails that ask the cross-checking alliance's reviewers, or its voters if it has none,
- * to check a score sheet. Includes a scheduled reminder, sent only if the sheet is still unchecked.
+ * to check a score sheet. In a bloc they go to the checking unit's officers.
+ * Includes a scheduled reminder, sent only if the sheet is still unchecked.
  */
 export async function buildScoreCheckMails(
   deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">,
@@ -33,7 +35,9 @@ export async function buildScoreCheckMails(
     loadRecusalCheck(deps, nomination, "cluster-vote"),
   ]);
   const eligible = holders.filter(({ person }) => !isRecused(person));
-  const [seats = []] = (["reviewer", "cluster-voter"] as const)
+  const roles: RoleName[] =
+    season?.allianceId === undefined ? ["reviewer", "cluster-voter"] : ["officer"];
+  const [seats = []] = roles
     .map((roleName) => eligible.filter(({ role }) => role.role === roleName))
     .filter((group) => group.length > 0);
   const { due } = check;

@@ -1,6 +1,7 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { NominationEnding } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatProposalOutcome } from "../dossier/submission-facts.messages.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
@@ -38,7 +39,7 @@ export const scoresAskedMail = (
           ]
         : []),
       paragraph(
-        "Đơn vị dưới đây đã tự chấm điểm theo thang của cụm, và liên minh của ông/bà được phân công kiểm tra chéo. Xin mở đường dẫn, xem số liệu và minh chứng, rồi ghi điểm cho từng tiêu chí. Làm trên điện thoại được, không cần tài khoản.",
+        `Đơn vị dưới đây đã tự chấm điểm theo thang của ${isProvincial(nomination) ? "khối, và đơn vị" : "cụm, và liên minh"} của ông/bà được phân công kiểm tra chéo. Xin mở đường dẫn, xem số liệu và minh chứng, rồi ghi điểm cho từng tiêu chí. Làm trên điện thoại được, không cần tài khoản.`,
       ),
       nominationFactsBlock({ ...facts, nomination: { ...nomination, due } }),
       { kind: "button", label: "Xem và ghi điểm", url: link },

@@ -109,7 +109,9 @@ const hasScale = async (
 ): Promise<boolean> => {
   if (!owner || !getAward(award).required.includes("score-sheet")) return false;
   const home = await findResponsibleAlliance(deps, owner);
-  const scale = home && (await loadScoringScale(deps, { award, seasonId: season.id, ...home }));
+  const scale =
+    home &&
+    (await loadScoringScale(deps, { award, seasonId: season.id, ownerId: owner.id, ...home }));
   return scale !== undefined;
 };
 

@@ -25,7 +25,7 @@ type UploadDestination = {
  * function to add the file; undefined if it no longer accepts files.
  */
 export async function loadUploadDestination(
-  deps: Pick<Deps, "earlierAwards" | "nominations" | "peopleLists" | "submissions">,
+  deps: Pick<Deps, "earlierAwards" | "nominations" | "peopleLists" | "sessions" | "submissions">,
   id: Id,
   slot: Slot,
 ): Promise<UploadDestination | undefined> {
@@ -49,6 +49,13 @@ export async function loadUploadDestination(
     return {
       files: await deps.submissions.listFiles(id),
       addFile: (file, replaces) => addToSubmission(deps, file, replaces),
+    };
+  }
+  if (id.startsWith("m-")) {
+    if ((await deps.sessions.findMeeting(id))?.state !== "draft") return undefined;
+    return {
+      files: await deps.sessions.listMeetingFiles(id),
+      addFile: (file) => addToMeeting(deps, file),
     };
   }
   const dossier = await deps.nominations.findWithFiles(id);
@@ -109,6 +116,22 @@ function addToSubmission(
     const counted = files.filter(({ slot }) => submission.state === "drawn" || slot === file.slot);
     const toSave = enforceFileLimits(file, counted, replaces);
     await submissions.save(submission, insertIntoSlot(files, toSave, replaces));
+    return { outcome: toSave.state };
+  });
+}
+
+function addToMeeting(
+  { sessions }: Pick<Deps, "sessions">,
+  file: DossierFile,
+): Promise<FileCheckResult> {
+  return retryOnConflict(async () => {
+    const meeting = await sessions.findMeeting(file.nominationId);
+    if (meeting?.state !== "draft") return { outcome: "ignored" };
+    const files = await sessions.listMeetingFiles(meeting.id);
+    const existing = files.find(({ id }) => id === file.id);
+    if (existing) return { outcome: existing.state };
+    const toSave = enforceFileLimits(file, files, undefined);
+    await sessions.saveMeeting(meeting, { files: insertIntoSlot(files, toSave) });
     return { outcome: toSave.state };
   });
 }

@@ -8,6 +8,7 @@ export type Audience = {
 };
 
 const deskRoles = ["desk", "administrator"] as const;
+const blocRoles = ["reviewer", "officer"] as const;
 
 export const audiences = {
   administrators: { roles: ["administrator"] },
@@ -22,11 +23,12 @@ export const audiences = {
   dossierReaders: { roles: [...deskRoles, "reviewer", "officer"], hidden: true },
   peopleListOwners: { roles: ["officer"], hidden: true },
   pledgeSigners: { roles: ["officer", "cluster-voter"], hidden: true },
-  /** A cluster's leader is the voter of its leading alliance. */
-  sessionOrganisers: { roles: [...deskRoles, "cluster-voter"] },
-  scaleEditors: { roles: [...deskRoles, "cluster-voter"], hidden: true },
+  /** A cluster's leader is the voter of its leading alliance, and a bloc's a unit's officer. */
+  sessionOrganisers: { roles: [...deskRoles, ...blocRoles, "cluster-voter"] },
+  blocMembers: { roles: blocRoles, hidden: true },
+  scaleEditors: { roles: [...deskRoles, ...blocRoles, "cluster-voter"], hidden: true },
   opinionReaders: {
-    roles: [...deskRoles, "cluster-voter", "council-member", "council-chair"],
+    roles: [...deskRoles, ...blocRoles, "cluster-voter", "council-member", "council-chair"],
     hidden: true,
   },
 } as const satisfies Record<string, Audience>;

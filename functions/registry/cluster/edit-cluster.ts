@@ -14,6 +14,7 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { hasSameMembers } from "../blocs/bloc.rules.ts";
 import { assertUnchanged } from "../editing/assert-unchanged.ts";
 import { ClusterPage } from "./cluster.page.tsx";
 import { clusterForm, toCluster } from "./cluster.rules.ts";
@@ -38,7 +39,7 @@ export function editCluster(
       throw new NotFound("Cluster year must be between 2000 and 2100");
     const id = params["cluster"] === "new" ? undefined : params["cluster"];
     const existing = id === undefined ? undefined : await findLatestCluster(deps, id, year);
-    if (id !== undefined && !existing)
+    if (id !== undefined && (!existing || existing.allianceId !== undefined))
       throw new NotFound(`Cluster was not found in ${year} or the year before`);
 
     const today = toLocalDate(clock.now());
@@ -95,11 +96,6 @@ const isRepeatOf = (cluster: Cluster, form: URLSearchParams): boolean =>
   cluster.leader === form.get("leader") &&
   (cluster.deputy ?? "") === (form.get("deputy") ?? "") &&
   cluster.members.toSorted().join(" ") === form.getAll("members").toSorted().join(" ");
-
-const hasSameMembers = (a: Cluster, b: Cluster): boolean =>
-  a.leader === b.leader &&
-  a.deputy === b.deputy &&
-  a.members.toSorted().join(" ") === b.members.toSorted().join(" ");
 
 const hasOpenedSession = async (
   { registry, sessions }: Pick<Deps, "registry" | "sessions">,

@@ -75,7 +75,9 @@ export async function previewMergeEffects(
 const loadOpenClusterSessions = async ({
   sessions,
 }: Pick<Deps, "sessions">): Promise<Session[]> => {
-  const heads = (await sessions.listUnfinished()).filter(({ body }) => body === "cluster");
+  const heads = (await sessions.listUnfinished("national")).filter(
+    ({ body }) => body === "cluster",
+  );
   const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
   return found.filter((session) => session !== undefined);
 };

@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
 import { formatNotesQuery, parseNotesQuery } from "../../platform/pure/tables/table-notes.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
 import { readUploadedTable } from "../../platform/http/uploaded-table.ts";
@@ -13,6 +13,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { versionFieldName } from "../../platform/forms/concurrent-edit.rules.ts";
+import { findOrganiserSeat } from "../../votes/session/session-body.rules.ts";
 import { parseScaleSheet, buildScaleWorkbook, scaleTable } from "./scale-sheet.rules.ts";
 import { ScalePage } from "./scale.page.tsx";
 import { scaleSheetText } from "./scale.messages.ts";
@@ -20,7 +21,7 @@ import { scaleSheetText } from "./scale.messages.ts";
 const dependencies = [providers.makeWorkbook, providers.readTable, providers.registry];
 
 /**
- * Lets a cluster's leader or the desk set its scoring scale for a year, until the first points are
+ * Lets a cluster's leader or those who oversee it set its scoring scale for a year, until the first points are
  * given.
  */
 export async function editScale(
@@ -33,12 +34,14 @@ export async function editScale(
   const id = params["cluster"] ?? "";
   const cluster = Number.isInteger(year) ? await registry.findCluster(id, year) : undefined;
   const seat =
-    cluster && (findViewerSeat(viewer, ["cluster-voter"], cluster.leader) ?? findDeskSeat(viewer));
+    cluster &&
+    (findOrganiserSeat(viewer, cluster) ??
+      (cluster.allianceId === undefined ? findDeskSeat(viewer) : undefined));
   if (!cluster || !seat)
     throw new NotFound("Cluster was not found, or the viewer may not edit its scale");
   const [scale, previousYear] = await Promise.all([
-    registry.findScale(id, year),
-    registry.findScale(id, year - 1),
+    registry.findScale(id, year, cluster.allianceId),
+    registry.findScale(id, year - 1, cluster.allianceId),
   ]);
   const previousScale = scale ? undefined : previousYear;
   if (path.split("?")[0]?.endsWith(".xlsx")) {
@@ -66,7 +69,7 @@ export async function editScale(
     // A resubmitted form changes nothing, so nothing is written.
     if (scale && !scale.used && canonicalJson(scale.criteria) === canonicalJson(criteria))
       return saved;
-    const newScale = { clusterId: id, year, criteria };
+    const newScale = { clusterId: id, allianceId: cluster.allianceId, year, criteria };
     const facts = { name: `${scaleSheetText.list}: ${cluster.name}, ${year}` };
     try {
       await registry.saveScale(newScale, { actor: actorFromSeat(seat), facts }, shownVersion);
@@ -101,8 +104,11 @@ const readShownVersion = (form: URLSearchParams): number | undefined =>
 const reloadScale = async (
   { registry }: Pick<Deps, "registry">,
   fallback: ScoringScale | undefined,
-  { clusterId, year }: Pick<ScoringScale, "clusterId" | "year">,
-) => ({ scale: (await registry.findScale(clusterId, year)) ?? fallback, previousScale: undefined });
+  { clusterId, allianceId, year }: Pick<ScoringScale, "allianceId" | "clusterId" | "year">,
+) => ({
+  scale: (await registry.findScale(clusterId, year, allianceId)) ?? fallback,
+  previousScale: undefined,
+});
 
 export const handler = page({
   name: "edit-scale",

@@ -36,6 +36,14 @@ export const scaleMessages = defineMessages({
     title: (year: number) => `Thang điểm năm ${year}`,
     lead: "Đơn vị tự chấm, một liên minh khác trong cụm kiểm tra chéo, rồi người thẩm định cho điểm: cả ba theo thang này.",
     none: "Năm nay cụm chưa có thang điểm. Khi chưa có, các đơn vị nộp bảng chấm điểm riêng như trước.",
+    bloc: {
+      lead: "Đơn vị tự chấm, một đơn vị khác trong khối kiểm tra chéo, rồi Liên minh HTX tỉnh cho điểm: cả ba theo thang này.",
+      none: "Năm nay khối chưa có thang điểm. Khi chưa có, các đơn vị nộp bảng chấm điểm riêng.",
+      saved: {
+        title: "Đã lưu thang điểm",
+        next: "Từ nay các đơn vị trong khối chấm theo thang này.",
+      },
+    },
     total: "Cộng",
     columns: {
       name: "Tiêu chí",
@@ -83,6 +91,11 @@ export const scaleMessages = defineMessages({
     title: (year) => `Scale of ${year}`,
     lead: "Units score themselves, another alliance in the cluster checks the scores, and the appraiser awards the points. All three use this scale.",
     none: "The cluster has no scale for this year. Until it has one, units submit their own score sheets.",
+    bloc: {
+      lead: "Units score themselves, another unit of the bloc checks the scores, and the provincial alliance awards the points. All three use this scale.",
+      none: "The bloc has no scale for this year. Until it has one, units submit their own score sheets.",
+      saved: { title: "The scale was saved", next: "The bloc uses it for scoring from now on." },
+    },
     total: "Total",
     columns: {
       name: "Criterion",

@@ -44,7 +44,10 @@ type Props = {
 export const ScalePage = (props: Props) => {
   const { pageContext, cluster, year, scale, previousScale, problem, justSaved = false } = props;
   const { language } = pageContext;
-  const messages = scaleMessages[language];
+  const messages = {
+    ...scaleMessages[language],
+    ...(cluster.allianceId !== undefined && scaleMessages[language].bloc),
+  };
   const refused = describeRefusal(props.refusal, language, messages.unread);
   const errors =
     problem?.outcome === "sum"

@@ -9,6 +9,7 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
+import { blocMessages } from "../blocs/blocs.messages.ts";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
 import { seasonMessages } from "./season.messages.ts";
 
@@ -65,6 +66,11 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
           <LinkList items={listNextSteps(props)} />
         </section>
       )}
+      <p>
+        <a href={`${routes.blocs()}?alliance=${alliance.id}`}>
+          {blocMessages[pageContext.language].link}
+        </a>
+      </p>
       {hasCurrent ? (
         <Fold title={messages.openAnother} open={form.errors.length > 0}>
           {fields}

@@ -4,7 +4,7 @@ import type {
   UnitWithOfficers,
 } from "../../../schemas/registry/registry-sheet.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
-import { editableOrganisationKinds, withNewName } from "../units/organisation.rules.ts";
+import { isEditableOrganisation, withNewName } from "../units/organisation.rules.ts";
 import {
   isRegistrationNumber,
   matchUnits,
@@ -25,6 +25,7 @@ import { isPrintable } from "../../../schemas/values/printable.ts";
 type NewOfficer = { readonly person: Person; readonly role: PersonRole };
 
 export type RowChange = {
+  readonly row: SheetRow;
   readonly organisation: Organisation;
   readonly effect: "added" | "corrected" | "ended" | "unchanged";
   /** The name of another unit that differs only in accents, if no number tells the two apart. */
@@ -89,7 +90,7 @@ const validateRow = (row: SheetRow, context: ValidationContext, report: ReportEr
   const { byId, idsSeen, known } = context;
   const { today } = known;
   const before = byId.get(row.id)?.organisation;
-  if (row.id !== "" && !(before && isEditable(before))) report("id", "id");
+  if (row.id !== "" && !(before && isEditableOrganisation(before))) report("id", "id");
   else if (idsSeen.has(row.id)) report("id", "id-twice");
   if (row.id !== "") idsSeen.add(row.id);
 
@@ -139,6 +140,7 @@ const validateRow = (row: SheetRow, context: ValidationContext, report: ReportEr
   const effect = !existing ? "added" : classifyChange(existing, organisation, officers.length > 0);
   if (duplicate && !before && effect !== "unchanged") report(duplicate.by, `${duplicate.by}-taken`);
   return {
+    row,
     organisation,
     effect,
     resembles,
@@ -208,9 +210,6 @@ const checkDuplicates = (
   report(match.by, `${match.by}-taken`);
   return {};
 };
-
-const isEditable = ({ kind }: Organisation) =>
-  editableOrganisationKinds.some((editable) => editable === kind);
 
 const maxOfficers = 10;
 

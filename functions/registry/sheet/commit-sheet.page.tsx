@@ -10,6 +10,7 @@ import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { blocsPath } from "../../votes/session/bloc-paths.rules.ts";
 import { commitSheetForm } from "./commit-form.rules.ts";
 import { maxOfficersNotified, sheetMessages } from "./sheet.messages.ts";
 
@@ -33,9 +34,10 @@ export const CommitSheetPage = ({
 }: Props) => {
   const { language } = pageContext;
   const messages = sheetMessages[language];
-  const { counts, ending, tells } = sheet;
+  const { counts, ending, tells, blocs = [] } = sheet;
+  const [firstBloc] = blocs;
   const isDone = sheet.state === "counted";
-  const hasNoChanges = counts.added + counts.corrected + counts.ended === 0;
+  const hasNoChanges = counts.added + counts.corrected + counts.ended + blocs.length === 0;
   const title = isDone ? messages.done : messages.previewTitle;
   return (
     <Layout pageContext={pageContext} title={title}>
@@ -66,6 +68,22 @@ export const CommitSheetPage = ({
             : []),
         ]}
       />
+      {firstBloc && (
+        <>
+          <h2>{messages.blocs(firstBloc.year)}</h2>
+          <SummaryList
+            rows={blocs.map(({ name, members, leader }) => ({
+              label: name,
+              value: members === 0 ? messages.dissolved : messages.bloc(members, leader),
+            }))}
+          />
+          {isDone && (
+            <p>
+              <a href={blocsPath(firstBloc)}>{messages.seeBlocs}</a>
+            </p>
+          )}
+        </>
+      )}
       {counts.officers > 0 && (
         <p>
           {tells ? messages.officersNotified : messages.officersNotNotified(maxOfficersNotified)}

@@ -8,6 +8,7 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { managerActor, loadManagedProvinces } from "../units/managed-provinces.ts";
+import { hasBlocVotedSince } from "./check-sheet-blocs.ts";
 import { commitSheetForm } from "./commit-form.rules.ts";
 import { CommitSheetPage, SheetProgressPage } from "./commit-sheet.page.tsx";
 
@@ -17,7 +18,12 @@ import { CommitSheetPage, SheetProgressPage } from "./commit-sheet.page.tsx";
  */
 const writeBudgetSeconds = 15;
 
-const dependencies = [providers.clock, providers.registry, providers.registrySheets];
+const dependencies = [
+  providers.clock,
+  providers.registry,
+  providers.registrySheets,
+  providers.sessions,
+];
 
 /**
  * Previews a validated spreadsheet import and commits all of it at once. The rows are then written
@@ -47,6 +53,8 @@ export async function commitSheet(
     render: (state) => CommitSheetPage({ pageContext, sheet, form: state }),
     save: async ({ reason }) => {
       try {
+        if (await hasBlocVotedSince(deps, sheet))
+          throw new IllegalMove(`A bloc of import ${sheet.id} has begun to vote`);
         await registrySheets.commit(sheet, {
           kind: "listed",
           actor: managerActor(viewer),
@@ -64,7 +72,8 @@ export async function commitSheet(
   });
 }
 
-const toLogFacts = ({ id, provinces, counts }: RegistryImport) => ({
+const toLogFacts = ({ id, provinces, counts, blocs }: RegistryImport) => ({
+  ...(blocs && { blocs: String(blocs.length) }),
   sheet: id,
   provinces: provinces.join(", "),
   ...Object.fromEntries(Object.entries(counts).map(([name, count]) => [name, String(count)])),

@@ -22,5 +22,7 @@ export const cooperativesTable: TableSpec<SheetColumn> = {
     until: { title: heads.until },
     officers: { title: heads.officers },
     emails: { title: heads.emails, aliases: ["Thư điện tử", "Email", "Email của cán bộ"] },
+    bloc: { title: heads.bloc, aliases: ["Khối thi đua", "Tên khối", "Thuộc khối"] },
+    role: { title: heads.role, aliases: ["Vai trò trong khối"] },
   },
 };

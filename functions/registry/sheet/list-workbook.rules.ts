@@ -1,5 +1,6 @@
 import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
 import type { Workbook } from "../../../schemas/documents/workbook.ts";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { compareNames, compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { isEditableOrganisation, editableOrganisationKinds } from "../units/organisation.rules.ts";
@@ -16,7 +17,9 @@ const { kinds } = registryMessages.vi;
 export const buildCooperativesWorkbook = (
   units: readonly UnitWithOfficers[],
   provinces: readonly string[],
+  blocs: readonly Cluster[] = [],
 ): Workbook => {
+  const blocOf = new Map(blocs.flatMap((bloc) => bloc.members.map((id) => [id, bloc])));
   const columns = sheetColumns.map((column) => cooperativeSheetText.heads[column]);
   const { heads, example } = cooperativeSheetText;
   const kindNames = editableOrganisationKinds.map((kind) => kinds[kind]);
@@ -37,7 +40,10 @@ export const buildCooperativesWorkbook = (
             ({ organisation: a }, { organisation: b }) =>
               compareNames(a.province, b.province) || compareUnitNames(a.name, b.name),
           )
-          .map(toRow),
+          .map((unit) => [
+            ...toRow(unit),
+            ...toBlocCells(unit.organisation.id, blocOf.get(unit.organisation.id)),
+          ]),
         choices: [
           dropDown("kind", "A", kindNames.length),
           dropDown("province", "B", provinces.length),
@@ -58,6 +64,8 @@ export const buildCooperativesWorkbook = (
             "",
             example.officers,
             example.emails,
+            example.bloc,
+            cooperativeSheetText.roles.leader,
           ],
         ],
       },
@@ -88,3 +96,9 @@ const toRow = ({ organisation, officers }: UnitWithOfficers) => {
     officers.map(({ email }) => email).join("; "),
   ];
 };
+
+function toBlocCells(id: string, bloc: Cluster | undefined): (string | null)[] {
+  if (!bloc) return [null, null];
+  const role = (["leader", "deputy"] as const).find((name) => bloc[name] === id) ?? "member";
+  return [bloc.name, cooperativeSheetText.roles[role]];
+}

@@ -1,6 +1,7 @@
 import type { TableCell } from "../../../schemas/documents/table.ts";
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { SheetDataRow } from "../../platform/pure/tables/rows-by-header.ts";
+import type { BlocSizeProblem } from "../blocs/bloc.rules.ts";
 
 /** Columns of the cooperatives spreadsheet, in order. */
 export const sheetColumns = [
@@ -13,6 +14,8 @@ export const sheetColumns = [
   "until",
   "officers",
   "emails",
+  "bloc",
+  "role",
 ] as const;
 export type SheetColumn = (typeof sheetColumns)[number];
 
@@ -40,7 +43,16 @@ export type SheetProblem =
   | "email"
   | "email-judges"
   | "email-other"
-  | "email-twice";
+  | "email-twice"
+  | BlocSizeProblem
+  | "bloc-name"
+  | "bloc-two"
+  | "bloc-voted"
+  | "bloc-many"
+  | "leader-left"
+  | "role"
+  | "role-outside"
+  | "role-twice";
 
 /** An invalid cell of the cooperatives spreadsheet: its address, its content and the problem. */
 export type InvalidSheetCell = {
@@ -72,6 +84,8 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
       until: readStoredDay(cell("until")) ?? read("until"),
       officers: readList("officers"),
       emails: readList("emails"),
+      bloc: readList("bloc").replace(/(?<=^\d+)[.,]00?$/u, ""),
+      role: read("role"),
       at,
     };
   });

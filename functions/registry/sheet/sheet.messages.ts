@@ -1,5 +1,6 @@
 import type { RegistryImportCounts } from "../../../schemas/registry/registry-sheet.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
+import { sheetBlocMessages } from "../blocs/sheet-blocs.messages.ts";
 import type { SheetColumn, SheetProblem } from "./read-sheet.rules.ts";
 
 /**
@@ -29,13 +30,17 @@ export const cooperativeSheetText = {
     until: "Ngày hoạt động cuối cùng",
     officers: "Cán bộ lập hồ sơ",
     emails: "Thư điện tử của cán bộ",
+    bloc: "Khối",
+    role: "Vai trò",
   } satisfies Readonly<Record<SheetColumn, string>>,
+  roles: { leader: "Khối trưởng", deputy: "Khối phó", member: "Thành viên" },
   notes: [
     "Ghi vào trang “Danh sách”. Mỗi hàng là một đơn vị. Hệ thống không lấy dữ liệu ở trang này và trang “Danh mục”.",
     "Mã: giữ nguyên với đơn vị đã có; để trống với đơn vị mới.",
     "Ô trống ở đơn vị đã có nghĩa là giữ nguyên điều đang ghi. Xóa một hàng không xóa đơn vị.",
     "Ngày hoạt động cuối cùng: chỉ ghi khi đơn vị giải thể hoặc sáp nhập, dạng ngày/tháng/năm.",
     "Nhiều cán bộ: cách nhau bằng dấu chấm phẩy, tên và địa chỉ theo cùng thứ tự. Bớt tên không làm ai thôi vai trò.",
+    "Khối, Vai trò: không bắt buộc. Vai trò là Khối trưởng, Khối phó hoặc Thành viên. Khối không có Khối trưởng thì do Liên minh HTX tỉnh làm khối trưởng.",
     "Ví dụ:",
   ],
   example: {
@@ -44,6 +49,7 @@ export const cooperativeSheetText = {
     place: "thôn 2, xã Tân Lập",
     officers: "Nguyễn Thị Lan; Y Hoa",
     emails: "lan@namyang.example; hoa@namyang.example",
+    bloc: "Khối thi đua số 1",
   },
 };
 
@@ -102,7 +108,9 @@ export const sheetMessages = defineMessages({
       "email-judges":
         "Người này đang thẩm định, bỏ phiếu hoặc quyết định, nên không lập hồ sơ cho đơn vị này được; hãy ghi một người khác",
       "email-twice": "Địa chỉ này đã ghi cho người khác ở hàng trên; mỗi người một địa chỉ",
+      ...sheetBlocMessages.vi.problems,
     } satisfies Readonly<Record<SheetProblem, string>>,
+    ...sheetBlocMessages.vi.page,
     previewTitle: "Xem trước khi ghi",
     previewLead: "Bảng không có ô nào sai. Chưa có gì được ghi.",
     counts: {
@@ -189,7 +197,9 @@ export const sheetMessages = defineMessages({
         "This person reviews, votes or decides, and so cannot nominate for this unit; enter someone else",
       "email-twice":
         "A row above has this address with a different name; each person needs their own address",
+      ...sheetBlocMessages.en.problems,
     },
+    ...sheetBlocMessages.en.page,
     previewTitle: "Review the changes",
     previewLead: "The sheet has no errors. Nothing has been saved yet.",
     counts: {

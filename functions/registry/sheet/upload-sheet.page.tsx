@@ -18,6 +18,9 @@ import { sheetMessages } from "./sheet.messages.ts";
 type Props = {
   readonly pageContext: PageContext;
   readonly provinces: readonly string[];
+  /** The years whose blocs a sheet can set, and the chosen one. */
+  readonly years: readonly number[];
+  readonly year: number;
   /** Why the uploaded file could not be read. */
   readonly refusal?: TableRefusal;
   readonly notes?: readonly TableNote[];
@@ -66,6 +69,7 @@ export const UploadSheetPage = (props: Props) => {
               ]}
             />
           )}
+          <input type="hidden" name="year" value={props.year} />
           <div class="acts">
             <Button kind="secondary">{messages.get}</Button>
             <a href={`${routes.registrySheet()}?empty`}>{messages.empty}</a>
@@ -77,6 +81,14 @@ export const UploadSheetPage = (props: Props) => {
         <p>{messages.uploadLead}</p>
         <form method="post" enctype="multipart/form-data" action={routes.registryUpload()}>
           <CsrfField />
+          <SelectField
+            language={language}
+            name="year"
+            label={messages.year}
+            hint={messages.yearHint}
+            value={String(props.year)}
+            options={props.years.map((year) => ({ value: String(year), label: String(year) }))}
+          />
           <SpreadsheetField errors={errors} />
           <div class="acts">
             <Button>{sharedMessages.send}</Button>

@@ -6,6 +6,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { InvalidInput } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
@@ -13,6 +14,7 @@ import { readUploadedTable } from "../../platform/http/uploaded-table.ts";
 import { hasNominationsInProgress, loadManagedProvinces } from "../units/managed-provinces.ts";
 import { rolesAssignedMail } from "../people/people.mails.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
+import { checkSheetBlocs, summariseBlocs } from "./check-sheet-blocs.ts";
 import { validateSheet, countSheetChanges, type RowChange } from "./check-sheet.rules.ts";
 import { cooperativesTable } from "./cooperatives-table.rules.ts";
 import { buildCooperativesWorkbook } from "./list-workbook.rules.ts";
@@ -36,6 +38,7 @@ const dependencies = [
   providers.registry,
   providers.registrySheets,
   providers.seatChanges,
+  providers.sessions,
 ];
 
 type UploadSheetDeps = DepsFrom<typeof dependencies>;
@@ -43,17 +46,23 @@ type UploadSheetDeps = DepsFrom<typeof dependencies>;
 /** Exports the list of cooperatives as a spreadsheet, and validates and stages an uploaded one. */
 export async function uploadSheet(
   deps: UploadSheetDeps,
-  { pageContext, viewer, method, path, query, readUpload }: SignedInRequest,
+  { pageContext, viewer, method, path, query, form, readUpload }: SignedInRequest,
 ): Promise<Reply> {
   const provinces = await loadManagedProvinces(deps, viewer);
-  if (path.split("?")[0]?.endsWith(".xlsx")) return downloadSheet(deps, provinces, query);
-  const pageProps = { pageContext, provinces };
+  const thisYear = Number(toLocalDate(deps.clock.now()).slice(0, 4));
+  const years = [thisYear - 1, thisYear, thisYear + 1];
+  const typedYear = form.get("year") ?? query.get("year");
+  const year = typedYear === null ? thisYear : years.find((one) => String(one) === typedYear);
+  if (year === undefined)
+    throw new InvalidInput(`The year of the blocs must be one of ${years.join(", ")}`);
+  if (path.split("?")[0]?.endsWith(".xlsx")) return downloadSheet(deps, provinces, query, year);
+  const pageProps = { pageContext, provinces, years, year };
   if (method === "GET") return htmlReply(UploadSheetPage(pageProps));
   const table = await readRows(deps, readUpload);
   const { notes } = table;
   if (table.outcome !== "read")
     return htmlReply(UploadSheetPage({ ...pageProps, refusal: table, notes }), 422);
-  const result = await validateAndStage(deps, viewer, provinces, table);
+  const result = await validateAndStage(deps, viewer, provinces, { ...table, year });
   return "wrong" in result
     ? htmlReply(UploadSheetPage({ ...pageProps, invalidCells: result.wrong, notes }), 422)
     : seeOther(routes.registryUploadPreview(result.id));
@@ -65,16 +74,21 @@ const readRows = async (deps: UploadSheetDeps, readUpload: SignedInRequest["read
 };
 
 const downloadSheet = async (
-  { clock, makeWorkbook, registrySheets }: UploadSheetDeps,
+  { clock, makeWorkbook, registry, registrySheets }: UploadSheetDeps,
   provinces: readonly string[],
   query: URLSearchParams,
+  year: number,
 ): Promise<Reply> => {
   const today = toLocalDate(clock.now());
   const province = provinces.find((entry) => entry === query.get("province"));
   const selectedProvinces = province === undefined ? provinces : [province];
   const empty = query.has("empty");
   const units = empty ? [] : await registrySheets.listUnits(selectedProvinces, today);
-  const bytes = await makeWorkbook(buildCooperativesWorkbook(units, provinces));
+  const alliances = units.filter(({ organisation }) => organisation.kind === "provincial-alliance");
+  const blocs = await mapInBatches(alliances, ({ organisation }) =>
+    registry.listClusters(year, organisation.id),
+  );
+  const bytes = await makeWorkbook(buildCooperativesWorkbook(units, provinces, blocs.flat()));
   const day = formatShortDate(today).replaceAll("/", "-");
   const name = empty
     ? cooperativeSheetText.emptyName
@@ -89,7 +103,15 @@ const validateAndStage = async (
   deps: UploadSheetDeps,
   viewer: Viewer,
   provinces: readonly string[],
-  { rows, notes }: { readonly rows: readonly SheetRow[]; readonly notes: readonly TableNote[] },
+  {
+    rows,
+    notes,
+    year,
+  }: {
+    readonly year: number;
+    readonly rows: readonly SheetRow[];
+    readonly notes: readonly TableNote[];
+  },
 ): Promise<{ readonly wrong: readonly InvalidSheetCell[] } | { readonly id: string }> => {
   const { clock, hasher, registrySheets } = deps;
   const at = clock.now();
@@ -131,6 +153,9 @@ const validateAndStage = async (
     busy[index] === true ? [{ ...until, problem: "busy" as const }] : [],
   );
   if (wrong.length + busyCells.length > 0) return { wrong: [...wrong, ...busyCells] };
+  // Only now, because a row that was left out would make its bloc look too small.
+  const { blocs, wrong: blocCells } = await checkSheetBlocs(deps, changes, year);
+  if (blocCells.length > 0) return { wrong: blocCells };
   const counts = countSheetChanges(changes);
   const notifyOfficers = counts.officers <= maxOfficersNotified;
   const similar = changes.flatMap(({ organisation: { name }, resembles }) =>
@@ -144,19 +169,29 @@ const validateAndStage = async (
       counts,
       ...(notes.length > 0 && { notes }),
       ...(similar.length > 0 && { similar: similar.slice(0, 20) }),
+      ...(blocs.length > 0 && { blocs: await summariseBlocs(deps, blocs, changes) }),
       tells: notifyOfficers,
       by: viewer.person.id,
       provinces: [...new Set(changes.map(({ organisation }) => organisation.province))],
       ending: ended.slice(0, 20).map(({ organisation }) => organisation.name),
     },
-    changes
-      .filter(({ effect }) => effect !== "unchanged")
-      .map((change) =>
-        toSheetChange(
-          change,
-          notifyOfficers ? { day: today, publicUrl: deps.publicUrl } : undefined,
+    [
+      ...changes
+        .filter(({ effect }) => effect !== "unchanged")
+        .map((change) =>
+          toSheetChange(
+            change,
+            notifyOfficers ? { day: today, publicUrl: deps.publicUrl } : undefined,
+          ),
         ),
-      ),
+      ...blocs.map((bloc) => ({
+        organisations: [],
+        people: [],
+        roles: [],
+        mails: [],
+        clusters: [bloc],
+      })),
+    ],
   );
   return { id };
 };

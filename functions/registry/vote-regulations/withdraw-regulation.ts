@@ -111,7 +111,7 @@ const findSessionsUsing = async (
   { sessions }: Pick<Deps, "sessions">,
   { id, bodies }: VoteRegulation,
 ): Promise<string[]> => {
-  const heads = (await sessions.listUnfinished()).filter(
+  const heads = (await sessions.listUnfinished("national")).filter(
     ({ state, body }) => state === "open" && bodies.includes(body),
   );
   const open = await mapInBatches(heads, (head) => sessions.find(head.id));

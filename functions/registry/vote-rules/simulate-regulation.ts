@@ -19,7 +19,7 @@ export async function simulateRegulation(
 ): Promise<RuleSimulation> {
   const [seasons, unfinished] = await Promise.all([
     registry.listSeasons(),
-    sessions.listUnfinished(),
+    sessions.listUnfinished("national"),
   ]);
   const [seasonId, sessionCursor] = after.split(" ");
   const seasonIndex = seasons.findIndex(({ id }) => id === seasonId);

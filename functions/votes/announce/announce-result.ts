@@ -1,8 +1,8 @@
+import { loadOverseerSeat } from "../session/find-session.ts";
 import { undecidedMail } from "./undecided.mails.ts";
 import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
 import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
@@ -23,7 +23,7 @@ import { withCountedElectorate } from "../seats/seats.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import type { SessionMailRecipient } from "../session/session.mails.ts";
 import { notifyDeferredNominations } from "../schedule/notify-deferred.ts";
-import { buildAnnouncement, isResultOfSession } from "./announcement.rules.ts";
+import { buildAnnouncement, isResultOfSession, toBlocResult } from "./announcement.rules.ts";
 import {
   buildVoterResultMail,
   buildOpenerResultMail,
@@ -94,7 +94,7 @@ const notifyCancellation = async (
     ...roundVoters(session, round),
     ...roundVoters(withCurrentHolders(session), round),
   ];
-  const recipients = [...voters, ...(await loadOpenerAndDesk(deps, session))];
+  const recipients = [...voters, ...(await loadOpenerAndOverseers(deps, session))];
   const seen = new Set<string>();
   const uniqueRecipients = recipients.filter(
     ({ personId }) => !seen.has(personId) && seen.add(personId),
@@ -108,12 +108,12 @@ const notifyCancellation = async (
   if (taskToken !== undefined) await deps.sessions.save(withoutToken);
 };
 
-const loadOpenerAndDesk = async (
+const loadOpenerAndOverseers = async (
   { registry, clock }: Pick<Deps, "clock" | "registry">,
-  { openedBy }: Session,
+  session: Session,
 ): Promise<SessionMailRecipient[]> => {
-  const opener = await registry.findPerson(openedBy);
-  const seat = { role: "desk", organisationId: nationalAllianceId } as const;
+  const opener = await registry.findPerson(session.openedBy);
+  const seat = await loadOverseerSeat({ registry }, session);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   return [...(opener ? [opener] : []), ...desk.map(({ person }) => person)].map(
     ({ id, name, email }) => ({ personId: id, name, email }),
@@ -166,6 +166,7 @@ const applyResult = async (
   const clusterVotes = session.body === "cluster" &&
     outcome.outcome === "advanced" &&
     !withheld && { agree, basis };
+  const blocResult = toBlocResult(session, result);
   await recordAnswerAndResume(deps, {
     nominationId,
     visit,
@@ -176,6 +177,7 @@ const applyResult = async (
       ...before,
       sessionId: session.id,
       ...(clusterVotes && { clusterVotes }),
+      ...(blocResult && { blocResult }),
     }),
   });
 };

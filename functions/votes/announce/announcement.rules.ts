@@ -1,8 +1,9 @@
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
-import type { StageOutcome } from "../../../schemas/nominations/nomination.ts";
+import type { StageOutcome, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
-import { describeResult } from "../results/results.rules.ts";
+import { describeResult, resultAward } from "../results/results.rules.ts";
 import type { PublishedResult } from "../results/secrecy.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 
 /**
@@ -25,7 +26,7 @@ export const isResultOfSession = (
  * nominee is frozen, withdrawn or in a second round.
  */
 export const buildAnnouncement = (
-  session: Pick<Session, "id" | "title" | "body" | "results" | "chairDecision">,
+  session: Pick<Session, "id" | "allianceId" | "title" | "body" | "results" | "chairDecision">,
   result: PublishedResult,
 ): Announcement | undefined => {
   const reason = describeResult(result, session.results.length, "vi");
@@ -57,7 +58,9 @@ export const buildAnnouncement = (
     case "chosen":
       return { outcome: { outcome: "advanced" }, event: { kind: "voted", facts } };
     case "returned": {
-      const reasons = result.withheld ? [voteMessages.vi.withheldReturn] : result.reasons;
+      const reasons = result.withheld
+        ? [(session.allianceId === undefined ? voteMessages : blocVoteMessages).vi.withheldReturn]
+        : result.reasons;
       return {
         outcome: { outcome: "returned", reasons: reasons.map((text) => ({ reason: text })) },
         event: { kind: "returned", facts },
@@ -76,3 +79,14 @@ export const buildAnnouncement = (
       return undefined;
   }
 };
+
+/** Returns what a bloc proposes a chosen nominee for. Undefined for any other result. */
+export function toBlocResult(
+  { allianceId, flagPlaces = 0 }: Session,
+  result: PublishedResult,
+): Nomination["blocResult"] {
+  if (allianceId === undefined || result.outcome !== "chosen") return undefined;
+  // A nominee that lost a tie for the last flag no longer shares that rank.
+  const rank = Math.max(result.rank ?? 1, result.runnerUp ? flagPlaces + 1 : 1);
+  return { rank, award: resultAward(result) };
+}

@@ -103,7 +103,10 @@ export const BallotPage = (props: Props) => {
       )}
       {paper.places !== undefined && (
         <p class="places">
-          <StateTag shape="info" text={messages.places(paper.places)} />
+          <StateTag
+            shape="info"
+            text={(paper.inBloc ? messages.bloc : messages).places(paper.places)}
+          />
         </p>
       )}
       <div class="beside">
@@ -128,7 +131,8 @@ export const BallotPage = (props: Props) => {
           <div class="tally">
             {paper.places !== undefined && (
               <p>
-                {messages.placesUsed} <strong class="used">/{paper.places}</strong>
+                {(paper.inBloc ? messages.bloc : messages).placesUsed}{" "}
+                <strong class="used">/{paper.places}</strong>
               </p>
             )}
             <Button name="step" value="review">
@@ -232,7 +236,7 @@ const NomineeQuestion = ({
       </div>
       {paper.recused.has(id) ? (
         <p>
-          <strong>{messages.recused}</strong>
+          <strong>{(paper.inBloc ? messages.bloc : messages).recused}</strong>
         </p>
       ) : (
         <FormField

@@ -12,6 +12,14 @@ export const ballotMessages = defineMessages({
     how: "Xin trả lời cho từng đối tượng, xem lại rồi bỏ phiếu. Chưa bấm “Bỏ phiếu” ở trang sau thì chưa có gì được ghi.",
     clusterVotes: (agree: number, basis: number) => `Cụm: ${agree}/${basis} phiếu`,
     placesUsed: "Cờ thi đua đã chọn:",
+    bloc: {
+      placesUsed: "Đã chọn:",
+      places: (places: number) =>
+        `Được chọn “Đồng ý” cho nhiều nhất ${places} đơn vị, gồm cả Cờ thi đua và Bằng khen.`,
+      recused: "Ông/bà không bỏ phiếu cho đơn vị của mình.",
+      tooMany: (name: string) =>
+        `Đã chọn đồng ý quá số được đề nghị; xin đổi ý kiến về ${name} hoặc một đơn vị khác`,
+    },
     secret:
       "Phiếu kín: phiếu được niêm phong, không ai biết ông/bà chọn gì và không ai xem được kết quả trước khi đóng phiên.",
     note: "Ghi chú chuẩn bị",
@@ -122,6 +130,14 @@ export const ballotMessages = defineMessages({
     how: "Answer for each nominee, review your answers, then cast your ballot. Nothing is recorded until you press “Cast the ballot” on the next page.",
     clusterVotes: (agree: number, basis: number) => `Cluster: ${agree} of ${basis} agreed`,
     placesUsed: "Flags chosen:",
+    bloc: {
+      placesUsed: "Chosen:",
+      places: (places) =>
+        `You may agree to at most ${places} units, for flags and certificates together.`,
+      recused: "You do not vote on your own unit.",
+      tooMany: (name) =>
+        `You agreed to more units than there are places. Change your answer for ${name} or another unit`,
+    },
     secret:
       "This is a secret ballot. It is sealed, no one can see what you chose, and no one sees any count before the session closes.",
     note: "Preparatory note",

@@ -31,6 +31,7 @@ export type BallotPaper = {
   readonly withdrawn: ReadonlySet<string>;
   /** Maximum number of flag nominees the voter may agree to. Undefined if there is no quota. */
   readonly places: number | undefined;
+  readonly inBloc?: true;
 };
 
 export const buildBallotPaper = (session: Session, voter: Voter, round: number): BallotPaper => {
@@ -40,6 +41,7 @@ export const buildBallotPaper = (session: Session, voter: Voter, round: number):
     recused: new Set(voter.recusedFrom),
     withdrawn: withdrawnIds(session, round),
     places: candidates.some(hasLimitedPlaces) ? freePlacesInRound(session, round) : undefined,
+    ...(session.allianceId !== undefined && { inBloc: true }),
   };
 };
 
@@ -97,7 +99,11 @@ export const ballotForm = (language: Language, paper: BallotPaper, wording?: Bal
     const toErrors = (part: string, ids: readonly string[], message: (name: string) => string) =>
       Object.fromEntries(ids.map((id) => [`${part}-${id}`, message(names.get(id) ?? "")]));
     return {
-      ...toErrors("choice", findOverQuota(paper, answers), messages.errors["too-many-flags"]),
+      ...toErrors(
+        "choice",
+        findOverQuota(paper, answers),
+        paper.inBloc ? messages.bloc.tooMany : messages.errors["too-many-flags"],
+      ),
       ...toErrors("reason", findOverReasonBudget(answers), messages.errors["reasons-long"]),
     };
   });

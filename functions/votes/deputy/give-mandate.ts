@@ -38,7 +38,12 @@ export async function prepareMandate(
     memberId: member.personId,
     deputyId: person?.id ?? `deputy-${deps.hasher(form.email).slice(0, 16)}`,
     ...form,
-    recusedFrom: await loadRecusals(deps, [member, ...seats], roundCandidates(session, round)),
+    recusedFrom: await loadRecusals(
+      deps,
+      [member, ...seats],
+      roundCandidates(session, round),
+      session,
+    ),
   };
   const next = { ...mandate, personId: mandate.deputyId };
   const isRegistered = seats.some(({ organisationId }) => organisationId === member.organisationId);

@@ -1,5 +1,4 @@
 import type { Cluster } from "../../../schemas/registry/registry.ts";
-import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
@@ -9,9 +8,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { pdfReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { finalCountTime, loadSessionActorNames } from "../session/find-session.ts";
-import { withCountedElectorate } from "../seats/seats.rules.ts";
-import { buildMinutes } from "./minutes.rules.ts";
+import { drawSessionMinutes } from "./draw-session-minutes.ts";
 
 export const minutesProviders = [
   providers.ballotBoxes,
@@ -29,29 +26,15 @@ export async function minutesReply(
 ): Promise<Reply> {
   if (session.state !== "announced")
     throw new NotFound(`Session ${session.id} has no minutes in state ${session.state}`);
-  const { electorate } = withCountedElectorate(session, session.results[0] ?? {});
-  const [leader, units, voted, names, legalChanges] = await Promise.all([
+  const [leader, voted] = await Promise.all([
     session.leader ?? loadCurrentLeader(deps, session, clusters),
-    deps.registry.findOrganisations(electorate.map(({ organisationId }) => organisationId)),
     loadLegacyVoterIds(deps, session),
-    loadSessionActorNames(deps, session),
-    deps.registry.listLegalChanges(),
   ]);
-  const minutes = buildMinutes({
-    session,
-    voted,
-    names,
-    legalChanges,
-    units: new Map(units.map((unit) => [unit.id, asOf(unit, finalCountTime(session)).name])),
-    chair: electorate.find(
-      ({ role, organisationId }) =>
-        role === "council-chair" || organisationId === leader?.organisationId,
-    ),
+  const bytes = await drawSessionMinutes(deps, session, {
     leaderId: leader?.organisationId,
+    voted,
     mode: pageContext.mock ? "mock" : "configured",
-    publicUrl: deps.publicUrl,
   });
-  const bytes = await deps.drawMinutes(minutes);
   return pdfReply(bytes, `bien-ban-${toLocalDate(session.opensAt)}.pdf`);
 }
 

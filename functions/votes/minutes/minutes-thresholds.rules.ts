@@ -4,6 +4,7 @@ import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 
@@ -16,7 +17,9 @@ export const describeThresholds = (session: Session): string[] => {
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
   const bases = awards.map((award) => {
     const { absent, basis } = sessionRule(session, award, day);
-    return voteMessages.vi.basis[absent][basis];
+    return session.allianceId === undefined
+      ? voteMessages.vi.basis[absent][basis]
+      : blocVoteMessages.vi.basis;
   });
   return [
     ...awards.flatMap((award) => describeAwardThreshold(session, award)),

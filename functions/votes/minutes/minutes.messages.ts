@@ -6,7 +6,7 @@ const pad = (count: number | string): string =>
 
 /** The fixed text of a session's minutes. Always Vietnamese, regardless of the page language. */
 export const minutesMessages = {
-  code: { council: "BB-HĐTĐKT", cluster: "BB-CTĐ" },
+  code: { council: "BB-HĐTĐKT", cluster: "BB-CTĐ", bloc: "BB-KTĐ" },
   issuer: {
     parent: ["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"],
     council: ["HỘI ĐỒNG", "THI ĐUA - KHEN THƯỞNG"],
@@ -142,6 +142,24 @@ export const minutesMessages = {
       `Hội đồng thống nhất đề nghị tặng ${award} cho ${count}`,
     cluster: (award: string, count: string) =>
       `Cụm thi đua thống nhất suy tôn, đề nghị tặng ${award} cho ${count}`,
+  },
+  bloc: {
+    leader: "Khối trưởng",
+    beyondQuota: "Đủ phiếu, ngoài số được đề nghị",
+    tied: "Xếp ngang nhau",
+    proposed: { flag: "Đề nghị Cờ thi đua", merit: "Đề nghị Bằng khen" },
+    tieLeft: (names: string) => `Các đơn vị sau xếp ngang nhau: ${names}.`,
+    decided: (name: string, at: string, chosen: string) =>
+      `${name}, thay mặt Liên minh Hợp tác xã tỉnh, quyết định lúc ${at}, chọn: ${chosen}.`,
+    undecided:
+      "Liên minh Hợp tác xã tỉnh chưa quyết định trong thời hạn, nên các hồ sơ này được giữ lại cho phiên sau.",
+    chosen: (award: string, count: string) =>
+      `Khối thi đua thống nhất suy tôn, đề nghị tặng ${award} cho ${count}`,
+    recipients: (alliance: string) => [
+      alliance,
+      "Các thành viên Khối thi đua",
+      "Lưu: hồ sơ Khối thi đua",
+    ],
   },
   nomineeKinds: { collective: "tập thể", individual: "cá nhân" },
   nobodyChosen: (award: string) => `Không có đối tượng nào được chọn tặng ${award}.`,

@@ -8,9 +8,14 @@ import {
   formatOfficialDateTime,
 } from "../../../schemas/values/dates.ts";
 import { findUnprintableTexts, formatCodePoint } from "../../../schemas/values/printable.ts";
-import { manualLegalBases, standardLegalBases } from "../../nominations/letters/bases.rules.ts";
+import {
+  manualLegalBases,
+  standardLegalBases,
+  stateLegalBases,
+} from "../../nominations/letters/bases.rules.ts";
 import { summarizeOpinions } from "../casting/opinion-summary.rules.ts";
 import { finalResults, findFinalTie } from "../results/results.rules.ts";
+import { describeBlocTie } from "./minutes-bloc.rules.ts";
 import {
   type MinutesFacts,
   buildMinutesMembers,
@@ -47,7 +52,7 @@ const maxNamedCharacters = 10;
 
 const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
   const facts = { ...stored, session: withCorrectedMeeting(stored.session) };
-  const { session, mode, publicUrl } = facts;
+  const { session, mode, publicUrl, allianceName } = facts;
   const { body, results } = session;
   const endedAt = sessionEndTime(session);
   const members = buildMinutesMembers(facts);
@@ -61,10 +66,10 @@ const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
   const { agenda = [] } = session;
   return {
     mode,
-    parent: [...messages.issuer.parent],
+    parent: allianceName === undefined ? [...messages.issuer.parent] : toIssuerLines(allianceName),
     issuer: body === "council" ? [...messages.issuer.council] : toIssuerLines(session.bodyName),
     number: null,
-    code: messages.code[body],
+    code: messages.code[allianceName === undefined ? body : "bloc"],
     date: toLocalDate(endedAt),
     subject: buildMinutesSubject(session),
     bases: buildLegalBases(session, facts.legalChanges ?? []),
@@ -90,7 +95,10 @@ const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
     ],
     signatures: signers.signatures,
     ...(signers.coSigners && { coSigners: signers.coSigners }),
-    recipients: [...messages.recipients[body]],
+    recipients:
+      allianceName === undefined
+        ? [...messages.recipients[body]]
+        : messages.bloc.recipients(allianceName),
     verifyUrl: `${publicUrl}${routes.session(session.id)}`,
   };
 };
@@ -108,12 +116,14 @@ const sessionEndTime = ({ results, closesAt, chairDecision, chairWait }: Session
 
 /** Cites the register as it was when the members were invited, whatever was entered since. */
 const buildLegalBases = (
-  { body, regulations: enteredRegulations, opensAt, calledAt = opensAt }: Session,
+  { allianceId, body, regulations: enteredRegulations, opensAt, calledAt = opensAt }: Session,
   legalChanges: readonly LegalChange[],
 ): string[] => {
   const day = toLocalDate(opensAt);
   const register = buildLegalRegister(legalChanges, calledAt);
   const standard = standardLegalBases(day, register);
+  // The national Alliance's own regulations do not bind a province's bloc.
+  if (allianceId !== undefined) return stateLegalBases(day, register);
   const clusterRegulation = selectLegalRows(register, "basis").find(
     ({ id }) => id === "vb-172-2021",
   );
@@ -215,6 +225,7 @@ const describeChairDecision = ({
 }: Pick<MinutesFacts, "session" | "chair">): string[] => {
   const tie = findFinalTie(session);
   if (!tie) return [];
+  if (session.allianceId !== undefined) return describeBlocTie(session, tie.tied);
   const { chairDecision, chairWait } = session;
   const tieSentence = messages.tieLeft(tie.tied.map(({ name }) => name).join("; "), tie.places);
   if (!chairDecision)

@@ -15,6 +15,7 @@ import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.
 import { compareNominees } from "../../../schemas/values/name-order.ts";
 import type { SessionBody } from "../session/session-body.rules.ts";
 import type { WaitingList } from "../session/session-nominations.ts";
+import { loadBlocVoters } from "./bloc-voters.ts";
 import { findIneligibilityReason, type IneligibilityReason } from "./eligibility.rules.ts";
 
 /** A waiting nomination that cannot be voted on now, with the reason. */
@@ -29,6 +30,8 @@ export type SessionEligibility = {
   readonly ineligible: readonly IneligibleNomination[];
   /** The members of the body, with their recusals among the waiting nominations. */
   readonly electorate: readonly Voter[];
+  /** The names of a bloc's units that have no officer of their own to vote. */
+  readonly unrepresented: readonly string[];
   /** The manually entered regulations that apply to the body on that day. */
   readonly regulations: readonly VoteRegulation[];
   /** The voting rule of each award among the eligible nominations. */
@@ -53,20 +56,31 @@ export async function checkSessionEligibility(
   { nominations, elsewhere }: WaitingList,
   { day, selectedIds }: EligibilityOptions,
 ): Promise<SessionEligibility> {
+  const { allianceId } = season;
+  const bloc =
+    body.kind === "cluster" && allianceId !== undefined
+      ? await loadBlocVoters(deps, body.cluster, day)
+      : undefined;
   const [offices, entered] = await Promise.all([
-    deps.registry.listNonOfficerSeats(day),
-    deps.registry.listRegulations(),
+    allianceId === undefined ? deps.registry.listNonOfficerSeats(day) : [],
+    allianceId === undefined ? deps.registry.listRegulations() : [],
   ]);
   const [candidates, members, campaign] = await Promise.all([
     buildCandidates(deps, nominations, selectedIds),
-    loadMembersWithUnits(deps, body, offices, day, selectedIds.length > 0),
+    loadMembersWithUnits(
+      deps,
+      bloc?.seats ?? selectMembers(body, offices),
+      day,
+      bloc || selectedIds.length > 0 ? undefined : offices,
+    ),
     deps.registry.findSeasonCampaign(season),
   ]);
   const electorate = members.map(({ units, ...member }) => ({
     ...member,
-    recusedFrom: findRecusals(units, candidates),
+    recusedFrom: findRecusals(units, candidates, season),
   }));
   const votingBody = {
+    allianceId,
     body: body.kind,
     clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
   };
@@ -79,7 +93,7 @@ export async function checkSessionEligibility(
       candidate: { nominationId: nomination.id },
       frozen: frozenSince === undefined ? undefined : { at: frozenSince },
       published: nomination.published,
-      campaign,
+      campaign: allianceId === undefined ? campaign : "none-needed",
       electorate,
       rule: resolveVoteRule(votingBody, nomination.award, day, regulations),
       day,
@@ -100,6 +114,7 @@ export async function checkSessionEligibility(
       })),
     ],
     electorate,
+    unrepresented: bloc?.unrepresented ?? [],
     regulations,
     rules: resolveSessionRules(votingBody, eligible, day, regulations),
   };
@@ -172,16 +187,15 @@ type Member = Omit<Voter, "recusedFrom"> & { readonly units: readonly Organisati
  */
 async function loadMembersWithUnits(
   { registry }: Pick<Deps, "registry">,
-  body: SessionBody,
-  offices: readonly PersonRole[],
+  voters: readonly PersonRole[],
   day: LocalDate,
-  includeOfficerSeats: boolean,
+  onlyOffices: readonly PersonRole[] | undefined,
 ): Promise<Member[]> {
   const members = await Promise.all(
-    selectMembers(body, offices).map(async ({ personId, role, organisationId }) => {
-      const seats = includeOfficerSeats
-        ? await registry.listSeatsByPerson(personId, day)
-        : offices.filter((item) => item.personId === personId);
+    voters.map(async ({ personId, role, organisationId }) => {
+      const seats =
+        onlyOffices?.filter((item) => item.personId === personId) ??
+        (await registry.listSeatsByPerson(personId, day));
       const ids = [organisationId, ...seats.map((seat) => seat.organisationId)];
       const [person, units] = await Promise.all([
         registry.findPerson(personId),

@@ -24,7 +24,8 @@ export type EligibilityFacts = {
   readonly frozen: Pick<Freeze, "at"> | undefined;
   /** The end of the public objection period. */
   readonly published?: Pick<NonNullable<Nomination["published"]>, "until"> | undefined;
-  readonly campaign: Pick<Campaign, "from" | "until"> | undefined;
+  /** A province's own season belongs to no campaign. */
+  readonly campaign: Pick<Campaign, "from" | "until"> | "none-needed" | undefined;
   readonly electorate: readonly Pick<Voter, "recusedFrom">[];
   readonly rule: VoteRule;
   readonly day: LocalDate;
@@ -41,7 +42,7 @@ export const findIneligibilityReason = (
   if (frozen) return { kind: "frozen", since: frozen.at };
   if (published && toLocalDate(published.until) >= day)
     return { kind: "published", until: published.until };
-  if (campaign === undefined || !isInForce(campaign, day)) {
+  if (campaign !== "none-needed" && (campaign === undefined || !isInForce(campaign, day))) {
     const until = campaign?.until;
     return { kind: "campaign-expired", ...(until !== undefined && { until }) };
   }

@@ -1,5 +1,4 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { RoundExtension } from "../../../schemas/votes/session-actions.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
@@ -23,6 +22,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { seatHandoverMailId } from "../seats/seats.mails.ts";
 import { findDeputyObstacle } from "../seats/seats.rules.ts";
 import { updateSeating, loadMandates, loadRoundElectorate } from "../seats/seats.ts";
+import { loadOverseerSeat } from "../session/find-session.ts";
 import { ballotInvitationMailId, listBallotRecipients } from "../session/session.mails.ts";
 import { listNoticeRecipients } from "../session/notice-recipients.rules.ts";
 import { notifyDeferredNominations } from "../schedule/notify-deferred.ts";
@@ -182,7 +182,7 @@ const notifyOrganisers = async (
   session: Session,
   extension: RoundExtension & { readonly number: number },
 ): Promise<void> => {
-  const seat = { role: "desk", organisationId: nationalAllianceId } as const;
+  const seat = await loadOverseerSeat({ registry }, session);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   const opener = await registry.findPerson(session.openedBy);
   const people = [...(opener ? [opener] : []), ...desk.map(({ person }) => person)];

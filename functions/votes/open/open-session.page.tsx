@@ -5,6 +5,7 @@ import type { Candidate, Voter } from "../../../schemas/votes/session.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
@@ -15,6 +16,7 @@ import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { OptionalFields } from "../../platform/forms/optional-fields.page.tsx";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { meetingFieldNames } from "../session/meeting-fields.page.tsx";
 import { meetingMessages } from "../session/meeting.messages.ts";
 import { openingMessages } from "../schedule/opening.messages.ts";
@@ -31,6 +33,8 @@ type Props = {
   readonly formId: string;
   readonly bodyName: string;
   readonly seasonName: string;
+  /** Set for a bloc: its units without a voter, and where it records a meeting instead. */
+  readonly bloc?: { readonly unrepresented: readonly string[]; readonly meetingPath: string };
   /** The nominations that may be voted on. */
   readonly eligible: readonly Candidate[];
   readonly ineligible: readonly {
@@ -44,7 +48,7 @@ type Props = {
 
 /** Renders the form for opening a session: its nominations, electorate and voting period. */
 export const OpenSessionPage = (props: Props) => {
-  const { pageContext, formId, bodyName, seasonName, eligible, ineligible, form } = props;
+  const { pageContext, formId, bodyName, seasonName, eligible, ineligible, form, bloc } = props;
   const { language } = pageContext;
   const messages = openingMessages[language].form;
   const meeting = meetingMessages[language];
@@ -52,6 +56,19 @@ export const OpenSessionPage = (props: Props) => {
     <Layout pageContext={pageContext} title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={seasonName} lead={messages.lead(bodyName)} />
+      {bloc && (
+        <p>
+          <a href={bloc.meetingPath}>{blocVoteMessages[language].recordInstead}</a>
+        </p>
+      )}
+      {bloc && bloc.unrepresented.length > 0 && (
+        <Notice
+          kind="warning"
+          title={blocVoteMessages[language].unrepresented(bloc.unrepresented.join("; "))}
+        >
+          <p>{blocVoteMessages[language].unrepresentedNext}</p>
+        </Notice>
+      )}
       {eligible.length === 0 ? (
         <p class="empty" id="nominations">
           {messages.empty}

@@ -10,6 +10,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { newMeetingPath } from "../session/bloc-paths.rules.ts";
 import { listOpenableBodies, type SessionBody } from "../session/session-body.rules.ts";
 import {
   type WaitingList,
@@ -66,11 +67,13 @@ export async function openSessionRoute(
   const { method, query, form, viewer } = request;
   const season = await deps.registry.findSeason(query.get("season") ?? "");
   if (!season) throw new NotFound("The requested season was not found");
-  const clusters = await deps.registry.listClusters(season.year);
+  const clusters = await deps.registry.listClusters(season.year, season.allianceId);
   const clusterId = query.get("cluster");
   const isRequested = (body: SessionBody) =>
     body.kind === query.get("body") &&
-    (body.kind === "council" || clusterId === null || body.cluster.id === clusterId);
+    (body.kind === "council"
+      ? season.allianceId === undefined
+      : clusterId === null || body.cluster.id === clusterId);
   const body =
     listOpenableBodies(viewer, clusters).find(isRequested) ??
     (await loadPassedOnBodies(deps, viewer, season, clusters)).find(isRequested);
@@ -171,7 +174,7 @@ const showForm = async (
 ): Promise<Reply> => {
   const { request, season, body, waiting } = context;
   const day = toLocalDate(deps.clock.now());
-  const { eligible, ineligible, electorate, rules } = await checkSessionEligibility(
+  const { eligible, ineligible, electorate, unrepresented, rules } = await checkSessionEligibility(
     deps,
     season,
     body,
@@ -186,6 +189,10 @@ const showForm = async (
     formId,
     bodyName: bodyDisplayName(context),
     seasonName: season.name,
+    ...(body.kind === "cluster" &&
+      season.allianceId !== undefined && {
+        bloc: { unrepresented, meetingPath: newMeetingPath(season, body.cluster) },
+      }),
     eligible,
     ineligible,
     electorate,

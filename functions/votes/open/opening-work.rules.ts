@@ -2,6 +2,7 @@ import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts"
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { type Blocker, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
@@ -11,9 +12,14 @@ import {
   administratorTakesOver,
   currentStageName,
 } from "../../nominations/dossier/dossier-work.rules.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { blocsPath, newBlocSessionPath } from "../session/bloc-paths.rules.ts";
 import { listOpenableBodies } from "../session/session-body.rules.ts";
 
 type OpeningKind =
+  | "bloc"
+  | "blocMeeting"
+  | "blocSession"
   | "cluster"
   | "clusterSession"
   | "councilSession"
@@ -37,6 +43,17 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
     stalledSince: wait?.extensions?.findLast(({ reason }) => reason === "vote-undecided")?.at,
   };
   const at = (href: string, name: string) => ({ href, group: { key: href, name } });
+  if (season.allianceId !== undefined) {
+    const { cluster: bloc } = vote;
+    const { blocMeeting: meeting } = nomination;
+    const own = { ...opening, takesOver: undefined };
+    if (!bloc)
+      return [{ ...own, kind: "bloc", ...at(blocsPath(season), season.name), stalledSince: since }];
+    if (!meeting)
+      return [{ ...own, kind: "blocSession", ...at(newBlocSessionPath(season, bloc), bloc.name) }];
+    const mayAct = ({ person }: Viewer) => !meeting.authorIds.includes(person.id);
+    return [{ ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), bloc.name), mayAct }];
+  }
   const path = `${routes.newSession()}?season=${season.id}&body=`;
   if (stageName === "council-vote")
     return [{ ...opening, kind: "councilSession", ...at(`${path}council`, season.name) }];
@@ -74,7 +91,8 @@ function findVoteBlocker(
 ): Blocker | undefined {
   const today = toLocalDate(now);
   if (session) return "session";
-  if (lacksCluster(nomination)) return undefined;
+  // A bloc with too few voters can still decide in a meeting.
+  if (lacksCluster(nomination) || isProvincial(nomination)) return undefined;
   if (nomination.published && nomination.published.until >= now) return "publication";
   if (!campaign || !isInForce(campaign, today)) return "campaign";
   const voters = seats.filter(

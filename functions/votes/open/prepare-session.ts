@@ -10,7 +10,7 @@ import type { WaitingListWithHistory } from "../session/session-nominations.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { type SessionEligibility, checkSessionEligibility } from "./check-session-eligibility.ts";
 import { toMeeting, validateAttendees } from "../schedule/meeting-form.rules.ts";
-import { remainingFlagPlaces } from "../schedule/places.rules.ts";
+import { remainingFlagPlaces, remainingBlocPlaces } from "../schedule/places.rules.ts";
 import {
   parseSessionForm,
   type SessionForm,
@@ -71,7 +71,7 @@ export async function prepareSession(
     };
   }
   const placed = withFlagPlaces(input, candidates, list);
-  const noPlaces = validatePlaces(placed);
+  const noPlaces = validatePlaces(placed, season);
   if (noPlaces) return { outcome: "refused", errors: [noPlaces] };
   const { opensAt, closesAt, agenda, form } = parsed;
   const regulations = list.regulations.filter(({ awards }) =>
@@ -81,6 +81,7 @@ export async function prepareSession(
     id: input.id,
     body: body.kind,
     ...(body.kind === "cluster" && { clusterId: body.cluster.id }),
+    ...(season.allianceId !== undefined && { allianceId: season.allianceId }),
     ...(leader && { leader: { organisationId: leader.id, province: leader.province } }),
     bodyName: body.kind === "cluster" ? body.cluster.name : voteMessages.vi.council,
     seasonId: season.id,
@@ -186,16 +187,18 @@ const validateSelection = (
   return { field: "nominations", problem: "left-out", names };
 };
 
-type PlacedList = Pick<Session, "candidates" | "flagPlaces" | "placesByKind">;
+type PlacedList = Pick<Session, "candidates" | "flagPlaces" | "meritPlaces" | "placesByKind">;
 
 /** A nominee for whom no place is left could only lose, so it is not put to a vote. */
-const validatePlaces = ({
-  candidates,
-  flagPlaces,
-  placesByKind,
-}: PlacedList): SessionFormError | undefined => {
-  if (flagPlaces !== undefined && flagPlaces < 1)
-    return { field: "nominations", problem: "no-places" };
+const validatePlaces = (
+  { candidates, flagPlaces, meritPlaces = 0, placesByKind }: PlacedList,
+  { allianceId }: Season,
+): SessionFormError | undefined => {
+  if (flagPlaces !== undefined && flagPlaces + meritPlaces < 1)
+    return {
+      field: "nominations",
+      problem: allianceId === undefined ? "no-places" : "no-places-in-bloc",
+    };
   const names = candidates
     .filter(({ placeKind }) => placeKind !== undefined && placesByKind?.[placeKind] === 0)
     .map(({ name }) => name);
@@ -215,6 +218,10 @@ const withFlagPlaces = (
 ): PlacedList => {
   const flag = candidates.find(hasLimitedPlaces);
   if (body.kind === "council" || !flag) return { candidates };
+  if (season.allianceId !== undefined) {
+    const { flags, merits } = remainingBlocPlaces(season, waiting);
+    return { candidates, flagPlaces: flags, ...(merits > 0 && { meritPlaces: merits }) };
+  }
   const allianceIds = body.cluster.members;
   const places = remainingFlagPlaces({
     seasonPlaces: season.flagsPerCluster,

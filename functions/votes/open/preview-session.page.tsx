@@ -10,6 +10,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { describeVoteRule } from "../schedule/describe-rule.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { describeMeeting } from "../session/meeting.rules.ts";
 import { sessionMessages } from "../session/sessions.messages.ts";
 import { hasLimitedPlaces, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
@@ -178,7 +179,14 @@ const NomineeTable = ({ session }: NomineeTableProps) => {
 type CountingRulesProps = {
   readonly session: Pick<
     Session,
-    "candidates" | "opensAt" | "flagPlaces" | "placesByKind" | "regulations" | "rules"
+    | "candidates"
+    | "opensAt"
+    | "flagPlaces"
+    | "allianceId"
+    | "meritPlaces"
+    | "placesByKind"
+    | "regulations"
+    | "rules"
   >;
 };
 
@@ -210,7 +218,13 @@ const CountingRules = ({ session }: CountingRulesProps) => {
           </ul>
         </>
       ))}
-      {session.flagPlaces !== undefined && <p>{messages.places(session.flagPlaces)}</p>}
+      {session.flagPlaces !== undefined && (
+        <p>
+          {session.allianceId === undefined
+            ? messages.places(session.flagPlaces)
+            : blocVoteMessages[language].places(session.flagPlaces, session.meritPlaces ?? 0)}
+        </p>
+      )}
       {session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
     </section>
   );

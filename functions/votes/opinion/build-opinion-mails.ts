@@ -1,4 +1,3 @@
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
@@ -10,6 +9,7 @@ import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
+import { loadOverseerSeat } from "../session/find-session.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { SessionMailRecipient } from "../session/session.mails.ts";
 import { buildOpinionEnteredMail, buildCheckOpinionMail } from "./opinion.mails.ts";
@@ -111,7 +111,7 @@ const loadRecipient = async (
 };
 
 /**
- * Returns the possible second readers: the desk for a cluster; for the council, its chair, or the
+ * Returns the possible second readers: those who oversee a cluster; for the council, its chair, or the
  * other members if the opinion is the chair's.
  */
 const loadSecondReaders = async (
@@ -120,7 +120,7 @@ const loadSecondReaders = async (
   { personId: member }: Voter,
 ): Promise<SessionMailRecipient[]> => {
   if (session.body === "cluster") {
-    const seat = { role: "desk", organisationId: nationalAllianceId } as const;
+    const seat = await loadOverseerSeat({ registry }, session);
     return (await registry.listSeatHolders(seat, toLocalDate(clock.now()))).map(toRecipient);
   }
   const others = withCurrentHolders(session).electorate.filter(

@@ -134,7 +134,7 @@ const OpinionAnswers = ({ pageContext, reader, paper, scan, form }: OpinionAnswe
       <p>{messages.answersLead}</p>
       {paper.places !== undefined && (
         <p>
-          <strong>{ballot.places(paper.places)}</strong>
+          <strong>{(paper.inBloc ? ballot.bloc : ballot).places(paper.places)}</strong>
         </p>
       )}
       {paper.candidates.map(({ nominationId: id, name }, index) => (
@@ -142,7 +142,11 @@ const OpinionAnswers = ({ pageContext, reader, paper, scan, form }: OpinionAnswe
           <h3 id={`name-${id}`}>{`${index + 1}. ${name}`}</h3>
           {whyNotVotable(paper, id) ? (
             <p>
-              <strong>{paper.withdrawn.has(id) ? ballot.withdrawn : messages.recused}</strong>
+              <strong>
+                {paper.withdrawn.has(id)
+                  ? ballot.withdrawn
+                  : (paper.inBloc ? ballot.bloc : messages).recused}
+              </strong>
             </p>
           ) : (
             <FormField

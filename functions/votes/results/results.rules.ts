@@ -1,3 +1,4 @@
+import { type AwardCode, runnerUpOf } from "../../../schemas/catalogue/awards.ts";
 import { womenFirst } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { CandidateResult, Session } from "../../../schemas/votes/session.ts";
@@ -6,6 +7,7 @@ import {
   type SessionPlaces,
   withdrawnIds,
 } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 
@@ -15,7 +17,16 @@ import { voteMessages } from "../session/votes.messages.ts";
  * reveal a ballot are withheld.
  */
 export const finalResults = (session: CountedSession): PublishedResult[] =>
-  lastResults(session, session.results.flatMap(publishedResults));
+  lastResults(session, session.results.flatMap(publishedResults)).map((result) =>
+    session.allianceId === undefined ? result : { ...result, inBloc: true },
+  );
+
+/** Returns the award that a chosen nominee is proposed for. */
+export const resultAward = ({
+  award,
+  runnerUp,
+}: Pick<CandidateResult, "award" | "runnerUp">): AwardCode =>
+  (runnerUp && runnerUpOf(award)) ?? award;
 
 /**
  * Returns each nominee's final result with nothing withheld. For audits only, never for display.
@@ -28,7 +39,7 @@ export const unredactedResults = (session: CountedSession): CandidateResult[] =>
 
 type CountedSession = Pick<
   Session,
-  "candidates" | "results" | "chairDecision" | "chairWait" | "heldBack" | "withdrawn"
+  "allianceId" | "candidates" | "results" | "chairDecision" | "chairWait" | "heldBack" | "withdrawn"
 >;
 
 const lastResults = (
@@ -70,7 +81,13 @@ const applyChairDecision = (
   if (result.outcome !== "not-chosen" || result.why !== "tie-at-last-place") return result;
   if (chairDecision) {
     const chosen = chairDecision.chosen.includes(result.nominationId);
-    return { ...result, outcome: chosen ? "chosen" : "not-chosen", why: "chair-decided" };
+    const isRunnerUp = chairDecision.runnersUp?.includes(result.nominationId) === true;
+    return {
+      ...result,
+      outcome: chosen ? "chosen" : "not-chosen",
+      why: "chair-decided",
+      ...(isRunnerUp && { runnerUp: true }),
+    };
   }
   return chairWait?.lapsed === undefined
     ? result
@@ -123,13 +140,17 @@ export const describeResult = (
     | "rank"
     | "workers"
     | "withheld"
+    | "inBloc"
+    | "runnerUp"
   >,
   round: number,
   language: Language,
 ): string =>
   result.withheld && !sentencesWithoutCounts.has(result.why)
     ? voteMessages[language].withheld
-    : voteMessages[language].why[result.why]({
+    : { ...voteMessages[language].why, ...(result.inBloc && blocVoteMessages[language].why) }[
+        result.why
+      ]({
         ...result,
         rank: result.rank ?? 0,
         law: womenFirst,

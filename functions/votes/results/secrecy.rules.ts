@@ -5,7 +5,10 @@ import type { CandidateResult, SessionResult } from "../../../schemas/votes/sess
  * A nominee's result in the form that may be published. If `withheld` is set, the counts are zero
  * and meaningless.
  */
-export type PublishedResult = CandidateResult & { readonly withheld?: true };
+export type PublishedResult = CandidateResult & {
+  readonly withheld?: true /** Selects the wording of a bloc's final result. */;
+  readonly inBloc?: true;
+};
 
 type Counts = Pick<CandidateResult, "agree" | "disagree" | "returned" | "abstain">;
 

@@ -5,7 +5,6 @@ import type {
   CandidateResult,
   Session,
 } from "../../../schemas/votes/session.ts";
-import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import {
   roundCandidates,
@@ -13,6 +12,7 @@ import {
   roundPlacePools,
   roundVoters,
 } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { type Placement, allocatePlaces, isPreferred } from "./ranking.rules.ts";
 import { type VoteCount, countVotes, quorumForList } from "./thresholds.rules.ts";
 
 /**
@@ -26,6 +26,7 @@ type TallyInput = {
     | "candidates"
     | "results"
     | "flagPlaces"
+    | "meritPlaces"
     | "placesByKind"
     | "regulations"
     | "rules"
@@ -104,7 +105,7 @@ export const tallyRound = (input: TallyInput): TallyResult => {
     roundPlacePools(session, round).flatMap(({ nominationIds, places }) => [
       ...allocatePlaces(
         contenders.filter(({ nominationId }) => nominationIds.includes(nominationId)),
-        places,
+        { places, flags: session.meritPlaces === undefined ? places : (session.flagPlaces ?? 0) },
       ),
     ]),
   );
@@ -127,6 +128,7 @@ export const tallyRound = (input: TallyInput): TallyResult => {
         award: candidate.award,
         ...numbers,
         ...(placement && { rank: placement.rank }),
+        ...(verdict.outcome === "chosen" && placement?.place === "runner-up" && { runnerUp: true }),
         ...(verdict.why === "women-first" && candidate.workers && { workers: candidate.workers }),
         ...verdict,
       };
@@ -171,82 +173,11 @@ const verdictFromVotes = (
   switch (placement?.place) {
     case undefined:
     case "taken":
+    case "runner-up":
       return { outcome: "chosen", why: placement?.byLaw ? "women-first" : "passed" };
     case "beyond":
       return { outcome: "not-chosen", why: placement.byLaw ? "women-first" : "beyond-quota" };
     case "tied":
       return { outcome: hasAnotherRound ? "second-round" : "not-chosen", why: "tie-at-last-place" };
   }
-};
-
-type Contender = Pick<Candidate, "nominationId" | "appraisedScore"> & {
-  readonly agree: number;
-  /** The law in force gives this nominee preference in a tie. */
-  readonly preferred: boolean;
-};
-
-const isPreferred = ({ workers }: Candidate, { womenFirst }: VoteRule): boolean =>
-  workers !== undefined &&
-  womenFirst !== undefined &&
-  workers.women * 100 >= womenFirst.percent * workers.all;
-
-/**
- * The rank of a nominee who passed the threshold, and whether it wins one of the limited places.
- */
-type Placement = {
-  readonly rank: number;
-  readonly place: "taken" | "tied" | "beyond";
-  /** The legal preference was applied to a tie on votes and score. */
-  readonly byLaw: boolean;
-};
-
-const isAhead = (a: Contender, b: Contender): boolean =>
-  a.agree > b.agree || (a.agree === b.agree && (a.appraisedScore ?? -1) > (b.appraisedScore ?? -1));
-
-/**
- * Allocates places by agreeing votes, then by appraised score. Nominees equal in both share a rank.
- * If there are too few places for all of them, those with the legal preference go first; any who
- * still cannot be separated remain tied.
- */
-const allocatePlaces = (
-  contenders: readonly Contender[],
-  places: number,
-): ReadonlyMap<string, Placement> =>
-  new Map(
-    contenders.map((contender) => [
-      contender.nominationId,
-      rankContender(contender, contenders, places),
-    ]),
-  );
-
-const rankContender = (
-  contender: Contender,
-  contenders: readonly Contender[],
-  places: number,
-): Placement => {
-  const aheadCount = contenders.filter((other) => isAhead(other, contender)).length;
-  const equal = contenders.filter(
-    (other) => !isAhead(other, contender) && !isAhead(contender, other),
-  );
-  const samePreference = equal.filter(({ preferred }) => preferred === contender.preferred);
-  const byLaw =
-    placeOutcome(aheadCount, equal.length, places) === "tied" &&
-    samePreference.length < equal.length;
-  const first =
-    byLaw && !contender.preferred ? aheadCount + equal.length - samePreference.length : aheadCount;
-  const place = placeOutcome(first, byLaw ? samePreference.length : equal.length, places);
-  return { rank: first + 1, place, byLaw };
-};
-
-/**
- * Returns the placement of `tiedCount` equally ranked nominees that have `aheadCount` nominees
- * ahead of them.
- */
-const placeOutcome = (
-  aheadCount: number,
-  tiedCount: number,
-  places: number,
-): Placement["place"] => {
-  if (aheadCount + tiedCount <= places) return "taken";
-  return aheadCount < places ? "tied" : "beyond";
 };

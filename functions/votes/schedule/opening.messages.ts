@@ -65,6 +65,7 @@ export const openingMessages = defineMessages({
           `Cụm không còn Cờ thi đua cho loại đối tượng này trong đợt; xin bỏ chọn: ${names}`,
         "no-places": () =>
           "Cụm đã đề nghị đủ số Cờ thi đua của đợt này; xin bỏ chọn các đề nghị Cờ",
+        "no-places-in-bloc": () => "Khối đã đề nghị đủ số Cờ thi đua và Bằng khen của đợt này",
       },
     },
     leftOut: "Không đưa vào danh sách lần này",
@@ -211,6 +212,7 @@ export const openingMessages = defineMessages({
         "no-places-of-kind": (names: string) =>
           `The cluster has no flags left this season for this kind of nominee. Untick: ${names}`,
         "no-places": () => "The cluster has used all its flags. Untick the flag nominations",
+        "no-places-in-bloc": () => "The bloc has used all its flags and certificates this season",
       },
     },
     leftOut: "Not on the list this time",

@@ -1,3 +1,5 @@
+import type { Season } from "../../../schemas/registry/registry.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Candidate, Session } from "../../../schemas/votes/session.ts";
 import type { PlacesByKind } from "../../../schemas/votes/vote-rule.ts";
 import { finalResults } from "../results/results.rules.ts";
@@ -64,3 +66,33 @@ const countPlacesTaken = (
     ({ outcome, nominationId }) => outcome === "chosen" && ids.has(nominationId),
   ).length;
 };
+
+export type BlocPlaces = { readonly flags: number; readonly merits: number };
+
+/** Returns a bloc's free places, without those that its other sessions and meetings hold or gave. */
+export function remainingBlocPlaces(
+  { flagsPerCluster, meritsPerCluster = 0 }: Season,
+  {
+    earlier,
+    meetings,
+  }: { readonly earlier: readonly Session[]; readonly meetings: readonly BlocMeeting[] },
+): BlocPlaces {
+  const takers = [
+    ...earlier.flatMap(listPlaceTakers),
+    ...meetings.flatMap(({ entries }) => entries.filter(({ rank }) => rank !== undefined)),
+  ];
+  const merits = takers.filter(({ runnerUp }) => runnerUp).length;
+  return {
+    flags: Math.max(0, flagsPerCluster - (takers.length - merits)),
+    merits: Math.max(0, meritsPerCluster - merits),
+  };
+}
+
+function listPlaceTakers(session: Session): { readonly runnerUp?: boolean | undefined }[] {
+  if (!isSessionUnfinished(session))
+    return finalResults(session).filter(({ outcome }) => outcome === "chosen");
+  const { candidates, flagPlaces = 0, meritPlaces = 0 } = session;
+  return candidates
+    .slice(0, flagPlaces + meritPlaces)
+    .map((_, index) => ({ runnerUp: index >= flagPlaces }));
+}

@@ -42,6 +42,7 @@ type ListOrScheduleError = {
     | "left-out"
     | "no-places"
     | "no-places-of-kind"
+    | "no-places-in-bloc"
     | "kept-missing";
   /** Names of the nominees that the error concerns. */
   readonly names?: readonly string[];

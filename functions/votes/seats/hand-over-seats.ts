@@ -19,6 +19,7 @@ import {
   type SuccessionObstacle,
 } from "./seats.rules.ts";
 import { updateSeating, loadRecusals } from "./seats.ts";
+import { listSessionsOfSeat } from "./sessions-of-seat.ts";
 
 /** A seat handover: the seat, its previous and next holders, and the person who records it. */
 type SeatHandOver = {
@@ -75,24 +76,15 @@ export async function handOverSeatInSessions(
     return { session: recorded, outcome: transfer.outcome };
   };
 
-  const body = votingBodyForSeat(handOver.seat);
-  const open = body
-    ? (await deps.sessions.listUnfinished()).filter(
-        (item) => item.state === "open" && item.body === body,
-      )
-    : [];
+  const open = (await listSessionsOfSeat(deps, handOver.seat)).filter(
+    ({ state }) => state === "open",
+  );
   const results = await mapInBatches(open, async ({ id }) => {
     const session = await deps.sessions.find(id);
     return session?.state === "open" ? handOverInSession(session) : undefined;
   });
   return results.filter((item) => item !== undefined);
 }
-
-/** Returns the kind of body in which a seat votes, if any. */
-const votingBodyForSeat = ({ role }: Seat): Session["body"] | undefined => {
-  if (role === "cluster-voter") return "cluster";
-  return role === "council-member" || role === "council-chair" ? "council" : undefined;
-};
 
 /**
  * Finds the seat's entry in the electorate: the one held by the previous holder or, on a retry,
@@ -119,7 +111,7 @@ const currentHolderId = (session: Session, listedVoter: Voter): string | undefin
 
 const buildHandover = async (
   deps: Pick<Deps, "clock" | "registry">,
-  { candidates }: Session,
+  session: Session,
   listedVoter: Voter,
   { next, by }: SeatHandOver,
 ): Promise<SeatHandover> => {
@@ -132,7 +124,7 @@ const buildHandover = async (
     personId: next.id,
     name: next.name,
     email: next.email,
-    recusedFrom: await loadRecusals(deps, [listedVoter, ...seats], candidates),
+    recusedFrom: await loadRecusals(deps, [listedVoter, ...seats], session.candidates, session),
   };
 };
 

@@ -106,7 +106,8 @@ export async function loadRecusals(
   { registry }: Pick<Deps, "registry">,
   seats: readonly Pick<Seat, "organisationId">[],
   nominees: readonly Candidate[],
+  session: Pick<Session, "allianceId">,
 ): Promise<string[]> {
   const ids = new Set(seats.map(({ organisationId }) => organisationId));
-  return findRecusals(await registry.findOrganisations([...ids]), nominees);
+  return findRecusals(await registry.findOrganisations([...ids]), nominees, session);
 }

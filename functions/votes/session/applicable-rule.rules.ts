@@ -4,6 +4,7 @@ import {
   type AwardRule,
   defaultClusterRule,
   voteRules,
+  blocRule,
 } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Candidate, Session } from "../../../schemas/votes/session.ts";
@@ -41,7 +42,9 @@ export const resolveVoteRule = (
   regulations: readonly VoteRegulation[],
 ): VoteRule =>
   applyRegulations(
-    body.body === "council" ? councilRule(award, day) : clusterRule(award, day),
+    body.body === "council"
+      ? councilRule(award, day)
+      : { ...clusterRule(award, day), ...(body.allianceId !== undefined && blocRule) },
     award,
     day,
     regulations.filter((regulation) => regulationAppliesTo(regulation, body)),

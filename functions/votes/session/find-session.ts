@@ -1,6 +1,7 @@
 import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import type { Cluster, Season, Seat } from "../../../schemas/registry/registry.ts";
+import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
@@ -76,8 +77,23 @@ const loadSessionWithSeason = async (
   const session = id.success ? await sessions.find(id.data) : undefined;
   const season = session && (await registry.findSeason(session.seasonId));
   if (!session || !season) throw new NotFound("The requested session or its season was not found");
-  return { session, season, clusters: await registry.listClusters(season.year) };
+  if (session.allianceId === undefined)
+    return { session, season, clusters: await registry.listClusters(season.year) };
+  // By id, because a merger moves a bloc but not its closed seasons.
+  const bloc = await registry.findCluster(session.clusterId ?? "", season.year);
+  return { session, season, clusters: bloc ? [bloc] : [] };
 };
+
+/** Loads the seat that oversees a session. After a merger, a bloc's is the successor's reviewer. */
+export async function loadOverseerSeat(
+  { registry }: Pick<Deps, "registry">,
+  session: Session,
+): Promise<Seat> {
+  if (session.allianceId === undefined) return overseerSeat(session);
+  const season = await registry.findSeason(session.seasonId);
+  const bloc = season && (await registry.findCluster(session.clusterId ?? "", season.year));
+  return overseerSeat(bloc ?? session);
+}
 
 /** A season, that year's clusters, and the season's sessions that a viewer may see. */
 type VisibleSeasonSessions = {

@@ -1,5 +1,6 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Cluster } from "../../../schemas/registry/registry.ts";
+import { memberSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
@@ -13,48 +14,63 @@ export type SessionBody =
 export const voteStageForBody = ({ kind }: Pick<SessionBody, "kind">): StageName =>
   kind === "council" ? "council-vote" : "cluster-vote";
 
-/**
- * Returns the bodies for which the viewer may open a session: the council for the desk, and a
- * cluster for its leader.
- */
+/** Returns the seat in which the viewer reviews for the province of a bloc. */
+export const findBlocReviewerSeat = (viewer: Viewer, { allianceId }: Cluster) =>
+  allianceId === undefined ? undefined : findViewerSeat(viewer, ["reviewer"], allianceId);
+
+const findMemberSeat = (viewer: Viewer, cluster: Cluster, organisationId: string) =>
+  findViewerSeat(viewer, [memberSeat(cluster, organisationId).role], organisationId);
+
+/** Returns the seat in which the viewer runs a cluster: as its leader, or as a bloc's reviewer. */
+export const findOrganiserSeat = (viewer: Viewer, cluster: Cluster) =>
+  findMemberSeat(viewer, cluster, cluster.leader) ?? findBlocReviewerSeat(viewer, cluster);
+
+export const belongsToCluster = (viewer: Viewer, cluster: Cluster): boolean =>
+  findOrganiserSeat(viewer, cluster) !== undefined ||
+  cluster.members.some((member) => findMemberSeat(viewer, cluster, member));
+
+/** Returns the bodies for which the viewer may open a session. The desk opens the council's. */
 export const listOpenableBodies = (viewer: Viewer, clusters: readonly Cluster[]): SessionBody[] => [
   ...(findDeskSeat(viewer) ? [{ kind: "council" } as const] : []),
   ...clusters
-    .filter(({ leader }) => findViewerSeat(viewer, ["cluster-voter"], leader))
+    .filter((cluster) => findOrganiserSeat(viewer, cluster))
     .map((cluster) => ({ kind: "cluster", cluster }) as const),
 ];
 
 /**
- * Whether the viewer may see a session: the desk, the chairman, its opener and the members of its
- * body may.
+ * Whether the viewer may see a session: the desk and those who belong to its body may. A national
+ * one is also open to the chairman and to its opener.
  */
 export const maySeeSession = (
   viewer: Viewer,
-  session: Pick<SessionSummary, "body" | "clusterId" | "openedBy">,
-  clusters: readonly Cluster[],
-): boolean => {
-  if (findDeskSeat(viewer) ?? findViewerSeat(viewer, ["chairman"])) return true;
-  if (session.openedBy === viewer.person.id) return true;
-  if (session.body === "council") {
-    return findViewerSeat(viewer, ["council-member", "council-chair"]) !== undefined;
-  }
-  const members = clusters.find(({ id }) => id === session.clusterId)?.members ?? [];
-  return members.some((member) => findViewerSeat(viewer, ["cluster-voter"], member));
-};
-
-/**
- * Whether the viewer may extend, close or cancel a session or send reminders: the desk and the
- * cluster's leader may.
- */
-export const mayManageSession = (
-  viewer: Viewer,
-  session: Pick<SessionSummary, "clusterId">,
+  session: Pick<SessionSummary, "allianceId" | "body" | "clusterId" | "openedBy">,
   clusters: readonly Cluster[],
 ): boolean => {
   if (findDeskSeat(viewer)) return true;
-  const leader = clusters.find(({ id }) => id === session.clusterId)?.leader;
-  return leader !== undefined && findViewerSeat(viewer, ["cluster-voter"], leader) !== undefined;
+  const isNational = session.allianceId === undefined;
+  if (isNational && (findViewerSeat(viewer, ["chairman"]) || session.openedBy === viewer.person.id))
+    return true;
+  if (session.body === "council") {
+    return findViewerSeat(viewer, ["council-member", "council-chair"]) !== undefined;
+  }
+  return clusters.some(
+    (cluster) => cluster.id === session.clusterId && belongsToCluster(viewer, cluster),
+  );
 };
+
+/**
+ * Whether the viewer may extend, close or cancel a session or send reminders: its cluster's
+ * organisers may, and the desk unless it is a bloc's.
+ */
+export const mayManageSession = (
+  viewer: Viewer,
+  session: Pick<SessionSummary, "allianceId" | "clusterId">,
+  clusters: readonly Cluster[],
+): boolean =>
+  (session.allianceId === undefined && findDeskSeat(viewer) !== undefined) ||
+  clusters.some(
+    (cluster) => cluster.id === session.clusterId && findOrganiserSeat(viewer, cluster),
+  );
 
 /**
  * A reader's role for an absent member's written opinion: the first reader `enters` it, and the
@@ -65,11 +81,12 @@ export type OpinionReaderRole = "enters" | "compares";
 /**
  * Returns the viewer's role for a session's written opinions, if any. In a cluster, the leader
  * enters and the desk checks, because the members compete for its flags and could collude. In the
- * council, the desk enters and a member who is not on the desk checks.
+ * council, the desk enters and a member who is not on the desk checks. In a bloc, a reviewer
+ * checks. If the alliance leads it, whoever opened the session enters.
  */
 export const getOpinionReaderRole = (
   viewer: Viewer,
-  { body, clusterId }: Pick<SessionSummary, "body" | "clusterId">,
+  { body, clusterId, openedBy }: Pick<SessionSummary, "body" | "clusterId" | "openedBy">,
   clusters: readonly Cluster[],
 ): OpinionReaderRole | undefined => {
   const isDesk = findDeskSeat(viewer) !== undefined;
@@ -79,7 +96,13 @@ export const getOpinionReaderRole = (
   }
   const cluster = clusters.find(({ id }) => id === clusterId);
   if (!cluster) return undefined;
-  if (findViewerSeat(viewer, ["cluster-voter"], cluster.leader)) return "enters";
+  if (findMemberSeat(viewer, cluster, cluster.leader)) return "enters";
+  if (cluster.allianceId !== undefined) {
+    if (!findBlocReviewerSeat(viewer, cluster)) return undefined;
+    return cluster.leader === cluster.allianceId && openedBy === viewer.person.id
+      ? "enters"
+      : "compares";
+  }
   const isClusterMember = viewer.seats.some((seat) =>
     cluster.members.includes(seat.organisationId),
   );

@@ -1,3 +1,6 @@
+import { competesIn } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
@@ -7,6 +10,7 @@ import type { Session } from "../../../schemas/votes/session.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { roundCandidates, isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { blocVoteMessages } from "./bloc-votes.messages.ts";
 import { voteStageForBody, type SessionBody } from "./session-body.rules.ts";
 
 export type WaitingList = {
@@ -24,6 +28,7 @@ export type WaitingList = {
 export type WaitingListWithHistory = WaitingList & {
   /** The body's sessions in the season, except announced ones that had no flag places. */
   readonly earlier: readonly Session[];
+  readonly meetings: readonly BlocMeeting[];
   /** How many sessions the body had opened in the season at the time of reading. */
   readonly openings: number;
 };
@@ -64,11 +69,11 @@ export async function loadWaitingListWithHistory(
     bodyKey(season, body),
     ({ state, flagPlaces }) => state !== "announced" || flagPlaces !== undefined,
   );
-  const [listing, { sessions: earlier, openings }] = await Promise.all([
+  const [listing, { sessions: earlier, meetings, openings }] = await Promise.all([
     buildWaitingList(deps, season, body, bodySessions),
     bodySessions,
   ]);
-  return { ...listing, earlier, openings };
+  return { ...listing, earlier, meetings, openings };
 }
 
 /** Loads the clusters whose vote the desk may open, because their leader has stayed silent. */
@@ -78,7 +83,8 @@ export async function loadPassedOnBodies(
   season: Season,
   clusters: readonly Cluster[],
 ): Promise<SessionBody[]> {
-  if (!findDeskSeat(viewer) || season.kind !== "annual") return [];
+  if (!findDeskSeat(viewer) || season.kind !== "annual" || season.allianceId !== undefined)
+    return [];
   const bodies = await mapInBatches(clusters, async (cluster) => {
     const part = { clusterId: cluster.id, limit: maxNomineesPerSession.cluster };
     const { items } = await nominations.listByStage(season.id, "cluster-vote", part);
@@ -124,16 +130,20 @@ const buildWaitingList = async (
   { nominations }: Pick<Deps, "nominations">,
   { id: seasonId }: Season,
   body: SessionBody,
-  bodySessions: Promise<{ readonly sessions: readonly Session[] }>,
+  bodySessions: ReturnType<Deps["sessions"]["listByBody"]>,
 ): Promise<WaitingList> => {
   const titlesPromise = bodySessions.then(
-    ({ sessions }) =>
+    ({ sessions, meetings }) =>
       new Map(
-        sessions
-          .filter(isSessionUnfinished)
-          .flatMap(({ candidates, title }) =>
-            candidates.map(({ nominationId }) => [nominationId, title] as const),
-          ),
+        [
+          ...sessions.filter(isSessionUnfinished),
+          ...meetings.map(({ entries, date }) => ({
+            candidates: entries,
+            title: blocVoteMessages.vi.meetingTitle(formatShortDate(date)),
+          })),
+        ].flatMap(({ candidates, title }) =>
+          candidates.map(({ nominationId }) => [nominationId, title] as const),
+        ),
       ),
   );
   const limit = maxNomineesPerSession[body.kind];
@@ -150,9 +160,9 @@ const buildWaitingList = async (
       });
       found.push(
         ...page.items.filter(
-          ({ dossierHash, allianceId }) =>
-            dossierHash !== undefined &&
-            (body.kind === "council" || body.cluster.members.includes(allianceId)),
+          (nomination) =>
+            nomination.dossierHash !== undefined &&
+            (body.kind === "council" || competesIn(body.cluster, nomination)),
         ),
       );
       cursor = page.next;

@@ -14,6 +14,7 @@ const messages = {
   body: "Đơn vị bình xét",
   deadline: "Hạn bỏ phiếu",
   recused: (names: string) => `Ông/bà không bỏ phiếu cho: ${names}, vì cùng đơn vị hoặc cùng tỉnh.`,
+  recusedInBloc: (names: string) => `Ông/bà không bỏ phiếu cho đơn vị của mình: ${names}.`,
   vote: "Mở phiếu bầu",
   handedOver:
     "Ông/bà nhận vai trò này khi phiên đã mở. Nếu thư trước về phiên này có đường dẫn bỏ phiếu, xin dùng đường dẫn đó.",
@@ -92,7 +93,9 @@ export const deadlineRow = ({ closesAt }: Pick<Session, "closesAt">) => ({
 export const recusalBlocks = (
   session: Session,
   { recusedFrom }: Pick<Voter, "recusedFrom">,
-  formatSentence: (names: string) => string = messages.recused,
+  formatSentence: (names: string) => string = session.allianceId === undefined
+    ? messages.recused
+    : messages.recusedInBloc,
 ): MailBlock[] => {
   const names = roundCandidates(session, session.round)
     .filter(({ nominationId }) => recusedFrom.includes(nominationId))

@@ -3,7 +3,8 @@ import type { SessionResult, WorkerCounts } from "../../../schemas/votes/session
 import type { PlacesByKind } from "../../../schemas/votes/vote-rule.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-type ResultFigures = {
+export type ResultFigures = {
+  readonly runnerUp?: true | undefined;
   readonly agree: number;
   readonly returned: number;
   readonly basis: number;

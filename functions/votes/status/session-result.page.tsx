@@ -8,8 +8,9 @@ import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
 import { receiptMessages } from "../results/receipts.messages.ts";
-import { finalResults, describeResult } from "../results/results.rules.ts";
+import { finalResults, describeResult, resultAward } from "../results/results.rules.ts";
 import type { PublishedResult } from "../results/secrecy.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { sessionMessages } from "../session/sessions.messages.ts";
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
@@ -31,7 +32,9 @@ export const SessionResultSection = ({ language, session }: Props) => {
   const bases = new Set(
     awards.map((award) => {
       const { absent, basis } = sessionRule(session, award, toLocalDate(session.opensAt));
-      return voteMessages[language].basis[absent][basis];
+      return session.allianceId === undefined
+        ? voteMessages[language].basis[absent][basis]
+        : blocVoteMessages[language].basis;
     }),
   );
   return (
@@ -152,7 +155,7 @@ export const WinnersCard = ({ language, session }: Props) => {
           <li>
             <p>
               <strong>{winner.name}</strong>{" "}
-              <span class="facts">{shortAwardName(winner.award)[language]}</span>
+              <span class="facts">{shortAwardName(resultAward(winner))[language]}</span>
             </p>
             <StateTag
               shape="tick"

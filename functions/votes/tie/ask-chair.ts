@@ -17,6 +17,7 @@ import type { SeatHolder } from "../../ports/registry.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { loadOverseerSeat } from "../session/find-session.ts";
 import { buildTieBreakRequestMail, buildTiePassedOnMail } from "./chair.mails.ts";
 import { tieBreakDue } from "./chair.rules.ts";
 
@@ -115,7 +116,8 @@ const buildChairMailWithLink = (
  * Finds who breaks a session's tie: the current holder of the chair's seat. If a cluster's leader
  * is silent or recused from a tied nominee, it falls to the deputy leader, then to the council's
  * chair. That is usual in small clusters, where ties come from recusals. After a silent chair, the
- * policy's last resort is asked too. Returns undefined if none is left.
+ * policy's last resort is asked too. A bloc's tie is only ever its reviewers'.
+ * Returns undefined if none is left.
  */
 async function findTieBreaker(
   deps: Pick<Deps, "clock" | "registry">,
@@ -135,6 +137,7 @@ const loadTieBreakerSeats = async (
   { registry }: Pick<Deps, "registry">,
   session: Session,
 ): Promise<readonly Seat[]> => {
+  if (session.allianceId !== undefined) return [await loadOverseerSeat({ registry }, session)];
   const lastResort = session.chairWait?.silentIds ? [chairPolicy.lastResort] : [];
   const nationalSeats = (["council-chair", ...lastResort] as const).map((role): Seat => ({
     role,
@@ -159,7 +162,7 @@ const mayBreakTie = async (
   const organisations = await registry.findOrganisations([
     ...new Set(seats.map(({ organisationId }) => organisationId)),
   ]);
-  const recused = findRecusals(organisations, session.candidates);
+  const recused = findRecusals(organisations, session.candidates, session);
   return tied.every(({ nominationId }) => !recused.includes(nominationId));
 };
 

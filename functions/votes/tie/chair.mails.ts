@@ -10,6 +10,7 @@ import {
   nominationPageButton,
 } from "../../nominations/dossier/nomination.mails.ts";
 import { findFinalTie } from "../results/results.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import {
   toMailId,
   paragraph,
@@ -18,9 +19,10 @@ import {
 } from "../session/session.mails.ts";
 
 const messages = {
-  subject: (due: string, title: string) => `Cần chủ tọa quyết định, hạn ${due}: ${title}`,
-  reminderSubject: (due: string, title: string) =>
-    `Nhắc: cần chủ tọa quyết định, hạn ${due}: ${title}`,
+  subject: (who: string, due: string, title: string) =>
+    `Cần ${who} quyết định, hạn ${due}: ${title}`,
+  reminderSubject: (who: string, due: string, title: string) =>
+    `Nhắc: cần ${who} quyết định, hạn ${due}: ${title}`,
   intro: (places: number) =>
     places === 1
       ? "Sau vòng bỏ phiếu cuối cùng, các đối tượng dưới đây vẫn bằng phiếu, và bằng điểm thẩm định nếu có, ở vị trí cuối cùng, mà chỉ còn một suất."
@@ -45,6 +47,8 @@ export const buildTieBreakRequestMail = (
   link: string,
 ): Mail => {
   const tie = findFinalTie(session);
+  const isBloc = session.allianceId !== undefined;
+  const decider = isBloc ? "Liên minh tỉnh" : "chủ tọa";
   const until = formatShortDate(toLocalDate(due));
   return buildSessionMail(
     session,
@@ -52,15 +56,17 @@ export const buildTieBreakRequestMail = (
     toMailId(`chair-asked-${session.id}-${asked}-${chair.id}`),
     { personId: chair.id, name: chair.name, email: chair.email },
     asked === 1
-      ? messages.subject(until, session.title)
-      : messages.reminderSubject(until, session.title),
+      ? messages.subject(decider, until, session.title)
+      : messages.reminderSubject(decider, until, session.title),
     [
-      paragraph(messages.intro(tie?.places ?? 0)),
+      paragraph(
+        isBloc ? blocVoteMessages.vi.tie.lead(session.bodyName) : messages.intro(tie?.places ?? 0),
+      ),
       {
         kind: "list",
         items: tie?.tied.map(({ name, agree, basis }) => messages.line(name, agree, basis)) ?? [],
       },
-      paragraph(messages.why),
+      ...(isBloc ? [] : [paragraph(messages.why)]),
       sessionFactsBlock(session, [{ label: messages.deadline, value: formatDateTime(due, "vi") }]),
       { kind: "button", label: messages.button, url: link },
       paragraph(messages.link),

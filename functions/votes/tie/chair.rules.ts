@@ -24,6 +24,18 @@ export type TieBreakOptions = {
   readonly pools?: readonly PlacePool[];
 };
 
+export const tieReasonField = (language: Language) => {
+  const { reason: label, reasonHint: hint, errors } = chairMessages[language];
+  return field.prose({
+    label,
+    hint,
+    error: errors["reason-missing"](),
+    maxChars: sessionRules.maxExplanationLength,
+    printed: true,
+    rows: 4,
+  });
+};
+
 /** The chair's form: exactly as many offered nominees as there are places, and a reason. */
 export const tieBreakForm = (
   language: Language,
@@ -58,22 +70,19 @@ export const tieBreakForm = (
     // No place is left if every tied nominee has left the vote.
     read: field.optional(field.checkboxes(list)).read,
   };
-  const reason = field.prose({
-    label: messages.reason,
-    hint: messages.reasonHint,
-    error: messages.errors["reason-missing"](),
-    maxChars: sessionRules.maxExplanationLength,
-    printed: true,
-    rows: 4,
-  });
-  return defineForm(language, { chosen, reason }, ({ chosen: ids = [] }) => ({
-    chosen:
-      ids.length === places
-        ? pools.some(
-            (pool) => ids.filter((id) => pool.nominationIds.includes(id)).length !== pool.places,
-          ) && messages.errors.kinds()
-        : list.error,
-  }));
+
+  return defineForm(
+    language,
+    { chosen, reason: tieReasonField(language) },
+    ({ chosen: ids = [] }) => ({
+      chosen:
+        ids.length === places
+          ? pools.some(
+              (pool) => ids.filter((id) => pool.nominationIds.includes(id)).length !== pool.places,
+            ) && messages.errors.kinds()
+          : list.error,
+    }),
+  );
 };
 
 /** Returns the deadline of a chair who is asked now. */

@@ -8,9 +8,10 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import type { tieBreakForm, TieBreakOptions } from "./chair.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
+import type { TieBreakOptions } from "./chair.rules.ts";
 import { publishedResults } from "../results/secrecy.rules.ts";
 import { chairMessages } from "./chair.messages.ts";
 
@@ -18,7 +19,7 @@ type Props = {
   readonly pageContext: PageContext;
   readonly session: Session;
   readonly options: TieBreakOptions;
-  readonly form: StateOf<typeof tieBreakForm>;
+  readonly form: FormState;
 };
 
 /**
@@ -35,7 +36,11 @@ export const DecideTiePage = ({ pageContext, session, options, form }: Props) =>
       <PageHead
         title={messages.title}
         caption={session.title}
-        lead={messages.lead(session.bodyName, options.places)}
+        lead={
+          session.allianceId === undefined
+            ? messages.lead(session.bodyName, options.places)
+            : blocVoteMessages[language].tie.lead(session.bodyName)
+        }
       />
       {due !== undefined && <p>{messages.deadline(formatDateTime(due, language))}</p>}
       <RoundCountsTable pageContext={pageContext} session={session} options={options} />
@@ -133,7 +138,11 @@ export const TieDecidedPage = ({
   }
   const chosen = session.candidates
     .filter(({ nominationId }) => decision.chosen.includes(nominationId))
-    .map(({ name }) => name);
+    .map(({ name, nominationId }) =>
+      decision.runnersUp?.includes(nominationId)
+        ? `${name} (${blocVoteMessages[language].tie.merit})`
+        : name,
+    );
   return (
     <Layout pageContext={pageContext} title={messages.doneTitle}>
       <PageHead title={session.title} caption={session.bodyName} />

@@ -2,6 +2,7 @@ import type { Id } from "../../../schemas/primitives.ts";
 import type { ChairDecision } from "../../../schemas/votes/session-actions.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
@@ -16,6 +17,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { roundPlacePools } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
+import { blocTieForm, listTiedGroups, toBlocTieDecision } from "./bloc-tie.rules.ts";
 import { tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
 import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";
 
@@ -54,22 +56,30 @@ export async function decideTie(
     );
   }
   const options = await loadTieBreakOptions(deps, session);
-  const props = { pageContext, session, options };
+  const render = (form: FormState) => DecideTiePage({ pageContext, session, options, form });
+  const save = async (choice: Pick<ChairDecision, "chosen" | "reason" | "runnersUp">) => {
+    const name = (await deps.registry.findPerson(personId))?.name ?? personId;
+    const result = await settleTie(deps, session.id, { by: personId, name, ...choice });
+    return result.outcome === "settled"
+      ? pagePathname(pageContext)
+      : htmlReply(
+          TieDecidedPage({ pageContext, session: result.session, isRepeatSubmission: true }),
+          409,
+        );
+  };
+  if (session.allianceId !== undefined) {
+    const groups = listTiedGroups(session, options.offered);
+    return serveForm(request, {
+      form: blocTieForm(pageContext.language, groups),
+      render,
+      save: (values) => save(toBlocTieDecision(values, groups)),
+    });
+  }
   return serveForm(request, {
     form: tieBreakForm(pageContext.language, session.candidates, options),
-    render: (state) => DecideTiePage({ ...props, form: state }),
-    save: async (values) => {
-      const { reason } = values;
-      const chosen = options.offered.filter((id) => values.chosen?.includes(id));
-      const name = (await deps.registry.findPerson(personId))?.name ?? personId;
-      const result = await settleTie(deps, session.id, { by: personId, name, reason, chosen });
-      return result.outcome === "settled"
-        ? pagePathname(pageContext)
-        : htmlReply(
-            TieDecidedPage({ pageContext, session: result.session, isRepeatSubmission: true }),
-            409,
-          );
-    },
+    render,
+    save: ({ reason, chosen }) =>
+      save({ reason, chosen: options.offered.filter((id) => chosen?.includes(id)) }),
   });
 }
 

@@ -1,22 +1,24 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
+import { leaderSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadOverseerSeat } from "../session/find-session.ts";
 import { buildSilenceMail } from "./silence.mails.ts";
 import type { Silence } from "./silence.rules.ts";
 
-/** Emails a silent vote's chair, the desk and the person who opened it. Returns the chair's seat. Idempotent. */
+/** Emails a silent vote's chair, its overseers and the person who opened it. Returns the chair's seat. Idempotent. */
 export async function warnOfSilence(
   { clock, mailer, publicUrl, registry }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
   silence: Silence,
 ): Promise<Seat> {
-  const desk: Seat = { role: "desk", organisationId: nationalAllianceId };
+  const overseer = await loadOverseerSeat({ registry }, session);
   const url = `${publicUrl}${routes.session(session.id)}`;
   const chair = await findChairSeat(registry, session);
-  for (const seat of [chair, desk]) {
+  for (const seat of [chair, overseer]) {
     for (const { person } of await registry.listSeatHolders(seat, toLocalDate(clock.now())))
       await mailer.send(buildSilenceMail(session, person, silence, url));
   }
@@ -34,6 +36,6 @@ const findChairSeat = async (
   const councilChair: Seat = { role: "council-chair", organisationId: nationalAllianceId };
   if (clusterId === undefined) return councilChair;
   const season = await registry.findSeason(seasonId);
-  const leader = season && (await registry.findCluster(clusterId, season.year))?.leader;
-  return leader === undefined ? councilChair : { role: "cluster-voter", organisationId: leader };
+  const cluster = season && (await registry.findCluster(clusterId, season.year));
+  return cluster ? leaderSeat(cluster) : councilChair;
 };

@@ -29,7 +29,7 @@ export const loadHome = async (
   const [{ rows, sent, organisations }, signed, sessions] = await Promise.all([
     loadTasks(deps, viewer),
     findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : [],
-    findViewerSeat(viewer, ["cluster-voter"]) ? deps.sessions.listUnfinished() : [],
+    findViewerSeat(viewer, ["cluster-voter"]) ? deps.sessions.listUnfinished("national") : [],
   ]);
   const opened = sessions.filter(
     ({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled",

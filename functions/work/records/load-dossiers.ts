@@ -2,6 +2,7 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { PersonRole, Season } from "../../../schemas/registry/registry.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
@@ -16,7 +17,7 @@ export type DossierDeps = Pick<Deps, "decisions" | "nominations" | "registry" | 
 export type KnownRecords = {
   readonly seasons?: readonly Season[] | undefined;
   readonly stages?: readonly StageRecord[];
-  /** The unfinished sessions. */
+  /** The unfinished national sessions. */
   readonly sessions?: readonly SessionSummary[];
   /** Today's seats, except the officers'. */
   readonly seats?: readonly PersonRole[] | undefined;
@@ -101,6 +102,7 @@ async function loadVoteConditions(
     if (!season) return undefined;
     const loadSeats = async () => {
       const cluster = await findCluster(season.year);
+      if (season.allianceId !== undefined) return { cluster, seats: [] };
       const ids = cluster?.members ?? [nationalAllianceId];
       const seats =
         known.seats ?? (await Promise.all(ids.map(registry.listSeatsByOrganisation))).flat();
@@ -113,7 +115,7 @@ async function loadVoteConditions(
     return { campaign, ...voters };
   };
   const [running, voters] = await Promise.all([
-    known.sessions ?? sessions.listInProgress([scope]),
+    (isProvincial(nomination) ? undefined : known.sessions) ?? sessions.listInProgress([scope]),
     loadVoters(),
   ]);
   const stage = body === "cluster" ? "cluster-vote" : "council-vote";

@@ -90,7 +90,7 @@ async function loadOwnOpenVotes(
   const isInCouncil = findViewerSeat(viewer, ["council-member", "council-chair"]) !== undefined;
   const isInCluster = findViewerSeat(viewer, ["cluster-voter"]) !== undefined;
   if (!isInCouncil && !isInCluster) return [];
-  const summaries = await sessions.listUnfinished();
+  const summaries = await sessions.listUnfinished("national");
   const ofOwnBody = await Promise.all(
     summaries
       .filter(

@@ -59,7 +59,9 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
       Promise.all(withRole("officer").map((seat) => queryUnit(deps, seat))),
       Promise.all(withRole("reviewer", "desk").map((seat) => nominations.listByHolder(seat))),
       Promise.all([
-        ...withRole("cluster-voter", "desk", "reviewer").map((seat) => queue(seat, true)),
+        ...withRole("cluster-voter", "officer", "desk", "reviewer").map((seat) =>
+          queue(seat, true),
+        ),
         ...(has("desk")
           ? [queue(signingSeat, false)]
           : withRole("cluster-voter").map((seat) =>

@@ -19,7 +19,10 @@ import { standInPath } from "../../../schemas/work/obligation.ts";
 import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 
 /** The parties from whom the sweep takes over a submitted nomination. */
-type SilentParty = Extract<WaitParty, "chairman" | "cluster-leader" | "desk" | "reviewer">;
+type SilentParty = Extract<
+  WaitParty,
+  "bloc-leader" | "chairman" | "cluster-leader" | "desk" | "reviewer"
+>;
 
 const formatDay = (due: Instant): string => formatShortDate(toLocalDate(due));
 
@@ -28,6 +31,8 @@ const nominatorTexts: Readonly<Record<SilentParty, (due: string) => string>> = {
     `Nơi thẩm định chưa trả lời sau hạn ${due}, nên hồ sơ đã được chuyển cho Ban Tổ chức cán bộ.`,
   "cluster-leader": (due) =>
     `Cụm trưởng chưa mở phiên bỏ phiếu sau hạn ${due}, nên Ban Tổ chức cán bộ được giao mở phiên thay.`,
+  "bloc-leader": (due) =>
+    `Khối trưởng chưa tổ chức bình xét sau hạn ${due}, nên Liên minh HTX tỉnh được giao tổ chức thay.`,
   desk: (due) =>
     `Hồ sơ chưa được xử lý sau hạn ${due}, nên việc này đã được chuyển cho quản trị viên.`,
   chairman: (due) =>

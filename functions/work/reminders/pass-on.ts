@@ -3,6 +3,7 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { extendDeadline, nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
 import { submittedListId } from "../../nominations/dossier/people-list.rules.ts";
@@ -26,6 +27,7 @@ type PassOnDeps = Pick<
 >;
 
 const actor = { kind: "system" } as const;
+const reason = "Quá hạn mà chưa trả lời";
 
 /**
  * Passes a nomination on when its holder has stayed silent through the reminders, and notifies the
@@ -48,11 +50,14 @@ export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void
   const { due } = deadline;
   const party = work.deadline?.party;
   const change =
+    (party === "bloc-leader" ? moveVoteToReviewer(nomination, stage, now) : undefined) ??
     (party === "reviewer" ? await moveReviewToDesk(deps, nomination, stage, now) : undefined) ??
     markPassedOn(nomination, stage, party === "cluster-leader" ? "desk" : "administrator", now);
   const isWithDesk = change.after.wait?.passedOn?.to !== "administrator";
   const silent =
-    party === "chairman" || (isWithDesk && (party === "reviewer" || party === "cluster-leader"))
+    party === "chairman" ||
+    party === "bloc-leader" ||
+    (isWithDesk && (party === "reviewer" || party === "cluster-leader"))
       ? party
       : "desk";
   const id = `${submittedListId(nomination) ?? nomination.id}-${stage.visit}-${compactDay(due)}`;
@@ -99,10 +104,26 @@ const moveReviewToDesk = async (
     loadRecusalCheck(deps, nomination, stage.stage),
   ]);
   if (holders.every(({ person }) => isRecused(person))) return undefined;
-  const reason = "Quá hạn mà chưa trả lời";
+
   const next = applyReassignment(nomination, stage, deskSeat, { actor, at, reason }, "passed-on");
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, deskSeat);
   return { after: next.after, events: [next.event], stage: { ...next.stage, recused } };
+};
+
+/** The bloc's leader can still open the vote. */
+const moveVoteToReviewer = (
+  nomination: Nomination,
+  stage: StageRecord,
+  at: Instant,
+): NominationChange => {
+  const { event, ...change } = applyReassignment(
+    nomination,
+    stage,
+    overseerSeat(nomination),
+    { actor, at, reason },
+    "passed-on",
+  );
+  return { ...change, events: [event] };
 };
 
 /** The holder can still act. The desk gets a deadline of its own; for others it stays missed. */

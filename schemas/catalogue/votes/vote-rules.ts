@@ -44,6 +44,9 @@ export const defaultClusterRule = {
   unconfirmed: "no decree sets a share for clusters, and no regulation has been entered",
 } as const;
 
+/** How a province's bloc differs from a cluster: it votes once, and its reviewer breaks a tie. */
+export const blocRule = { rounds: 1, source: "default for blocs" } as const;
+
 type Decree = Pick<VoteRule, "from" | "until" | "decree" | "womenFirst"> & {
   /** The article that sets the council's shares. */
   readonly article: Pick<VoteRule, "source" | "citation" | "unconfirmed">;

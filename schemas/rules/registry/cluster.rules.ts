@@ -2,23 +2,51 @@ import type { AwardCode } from "../../catalogue/awards.ts";
 import { nationalAllianceId } from "../../catalogue/national-alliance.ts";
 import { getStageRule } from "../../catalogue/stages.ts";
 import type { Nomination } from "../../nominations/nomination.ts";
-import type { Cluster, Seat } from "../../registry/registry.ts";
+import type { Cluster, Seat, Season } from "../../registry/registry.ts";
+
+type Placed = Pick<Nomination, "allianceId"> & Partial<Pick<Nomination, "ownerId">>;
+
+/** Returns who competes for a nomination: its unit in a bloc, and its alliance in a cluster. */
+export const competitorIn = (cluster: Pick<Cluster, "allianceId">, nomination: Placed): string =>
+  (cluster.allianceId === undefined ? undefined : nomination.ownerId) ?? nomination.allianceId;
+
+export const competesIn = (cluster: Cluster, nomination: Placed): boolean =>
+  cluster.members.includes(competitorIn(cluster, nomination));
+
+/** Returns the seat that votes for a member. Units hold no voting seat, so their officers vote. */
+export const memberSeat = (
+  { allianceId }: Pick<Cluster, "allianceId">,
+  organisationId: string,
+): Seat => ({
+  role: allianceId === undefined ? "cluster-voter" : "officer",
+  organisationId,
+});
+
+/** Returns the seat that oversees a body: the province's reviewer for a bloc, otherwise the desk. */
+export const overseerSeat = ({ allianceId }: Pick<Cluster, "allianceId">): Seat =>
+  allianceId === undefined
+    ? { role: "desk", organisationId: nationalAllianceId }
+    : { role: "reviewer", organisationId: allianceId };
+
+/** Returns the seat that is asked to open a cluster's vote. An alliance leads through its reviewer. */
+export const leaderSeat = (cluster: Cluster): Seat =>
+  cluster.leader === cluster.allianceId
+    ? overseerSeat(cluster)
+    : memberSeat(cluster, cluster.leader);
 
 /**
- * Returns the seat that opens a nomination's cluster vote: the leader of the cluster that contains
- * its alliance. If no cluster does, the seat is the desk, which sets up clusters.
+ * Returns the seat that opens a nomination's cluster vote. If it competes in none of its season's
+ * clusters, that is the seat that sets them up.
  */
 export const clusterSeat = (
   clusters: readonly Cluster[],
-  { allianceId }: Pick<Nomination, "allianceId">,
+  nomination: Placed,
+  season: Pick<Season, "allianceId"> = {},
 ): { readonly holder: Seat; readonly clusterId?: string } => {
-  const cluster = clusters.find(({ members }) => members.includes(allianceId));
+  const cluster = clusters.find((one) => competesIn(one, nomination));
   return cluster
-    ? {
-        holder: { role: "cluster-voter", organisationId: cluster.leader },
-        clusterId: cluster.id,
-      }
-    : { holder: { role: "desk", organisationId: nationalAllianceId } };
+    ? { holder: leaderSeat(cluster), clusterId: cluster.id }
+    : { holder: overseerSeat(season) };
 };
 
 /**
@@ -51,3 +79,16 @@ export const proposedAward = ({
   award,
   blocResult,
 }: Pick<Nomination, "award" | "blocResult">): AwardCode => blocResult?.award ?? award;
+
+/** Returns whether a nomination waits for a bloc's vote although its unit is in no bloc. */
+export const lacksBloc = ({
+  state,
+  route,
+  current,
+  holder,
+  clusterId,
+}: Pick<Nomination, "clusterId" | "current" | "holder" | "route" | "state">): boolean =>
+  state === "in-stage" &&
+  route[current]?.name === "cluster-vote" &&
+  holder?.role === "reviewer" &&
+  clusterId === undefined;

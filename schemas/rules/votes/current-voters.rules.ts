@@ -34,14 +34,18 @@ export const withCurrentHolders = (session: Session): Session => ({
 /**
  * Returns the ids of the nominees on which a person may not vote: those from one of the person's
  * organisations or their provinces. The national alliance's own province does not count.
+ * Nor does any province in a bloc, whose members all share one.
  */
 export const findRecusals = (
   ownOrganisations: readonly Pick<Organisation, "id" | "province">[],
   nominees: readonly Pick<Candidate, "nominationId" | "organisationId" | "province">[],
+  { allianceId }: Pick<Session, "allianceId"> = {},
 ): string[] => {
   const organisations = new Set(ownOrganisations.map(({ id }) => id));
   const provinces = new Set(
-    ownOrganisations.filter(({ id }) => id !== nationalAllianceId).map(({ province }) => province),
+    ownOrganisations
+      .filter(({ id }) => allianceId === undefined && id !== nationalAllianceId)
+      .map(({ province }) => province),
   );
   return nominees
     .filter(

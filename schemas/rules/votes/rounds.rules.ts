@@ -41,7 +41,7 @@ export const remainingCandidates = (
 
 export type SessionPlaces = Pick<
   Session,
-  "candidates" | "flagPlaces" | "placesByKind" | "results" | "withdrawn"
+  "candidates" | "flagPlaces" | "meritPlaces" | "placesByKind" | "results" | "withdrawn"
 >;
 
 /** Nominees who compete for the same places, and how many of those places are still free. */
@@ -55,7 +55,7 @@ export type PlacePool = {
  * otherwise one. A nominee that won a place and then withdrew frees it.
  */
 export const roundPlacePools = (
-  { candidates, flagPlaces, placesByKind, results, withdrawn = [] }: SessionPlaces,
+  { candidates, flagPlaces, meritPlaces = 0, placesByKind, results, withdrawn = [] }: SessionPlaces,
   round: number,
 ): PlacePool[] => {
   if (flagPlaces === undefined) return [];
@@ -72,7 +72,7 @@ export const roundPlacePools = (
       places: places - taken.length,
     };
   };
-  if (!placesByKind) return [buildPool(candidates, flagPlaces)];
+  if (!placesByKind) return [buildPool(candidates, flagPlaces + meritPlaces)];
   return Object.entries(placesByKind).map(([kind, places]) =>
     buildPool(
       candidates.filter(({ placeKind }) => placeKind === kind),

@@ -48,6 +48,8 @@ export const sessionOpeningDigest = (
       rules: session.rules,
       placesByKind: session.placesByKind,
       meeting: session.meeting,
+      allianceId: session.allianceId,
+      meritPlaces: session.meritPlaces,
     }),
   );
 };

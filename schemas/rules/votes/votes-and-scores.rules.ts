@@ -12,10 +12,10 @@ type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> &
  * Compares an announced session's ranking by votes with its ranking by appraised score, once for
  * each award with at least two scored nominees. It uses the first round, which included every
  * candidate. To keep ballots secret, it reports ranks rather than vote counts and omits nominees
- * with too few votes.
+ * with too few votes. A bloc's vote is not compared, because the comparison is a national report.
  */
 export const compareVotesWithScores = (session: Session): RankComparison[] => {
-  if (session.state !== "announced") return [];
+  if (session.state !== "announced" || session.allianceId !== undefined) return [];
   const firstRound = session.results.find(({ round }) => round === 1);
   if (firstRound?.quorate !== true) return [];
   const finalOutcomes = new Map(

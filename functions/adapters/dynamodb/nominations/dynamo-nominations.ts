@@ -5,6 +5,7 @@ import {
   listedNominationAttributes,
   ListedNomination,
   Nomination,
+  ReportedNomination,
 } from "../../../../schemas/nominations/nomination.ts";
 import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { chainEvents } from "../../../../schemas/values/audit-chain.ts";
@@ -201,6 +202,10 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
 
   listByOwner: createListByOwner(table),
   listCreatedSince: createListCreatedSince(table),
+  listReported: (seasonId) => {
+    const { PK: partition, SK: prefix } = keys.nominated(seasonId, "");
+    return table.queryAll(ReportedNomination, { partition, prefix });
+  },
   listByHolder: (seat, cursor, votes) =>
     table.query(Nomination, {
       index: "byHolder",

@@ -25,6 +25,7 @@ export const createPledgeMethods = (
   | "findPledges"
   | "listPledgesByAlliance"
   | "listPledgeSums"
+  | "listPledgedIds"
 > => ({
   listCampaignYears: async () => {
     const years = await table.queryAll(CampaignYear, { partition: keys.campaignYear("").PK });
@@ -76,6 +77,15 @@ export const createPledgeMethods = (
       limit: pageSize,
       cursor,
     }),
+  listPledgedIds: async (campaignYear, allianceId) => {
+    const rows = await table.queryAll(Pledge.pick({ organisationId: true }), {
+      index: "byPlace",
+      partition: indexPartitions.placeOfPledges(campaignYear, allianceId),
+      hasAttribute: "signed",
+      projection: ["organisationId"],
+    });
+    return rows.map(({ organisationId }) => organisationId);
+  },
   listPledgeSums: (campaignYear) =>
     table.queryAll(PledgeSum, { partition: keys.pledgeSum(campaignYear, "").PK }),
 });

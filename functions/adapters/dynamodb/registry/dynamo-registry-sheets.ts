@@ -10,9 +10,9 @@ import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { RegistrySheetStore } from "../../../ports/seat-changes.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { loadSeatLogHead, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import { loadSeatLogHead, writeWithSeatLog, listImportIds } from "../seats/dynamo-seat-log.ts";
 import { keys, indexPartitions } from "../keys.ts";
-import { buildRoleQuery } from "./registry-writes.ts";
+import { buildRoleQuery, SeatListRow } from "./registry-writes.ts";
 import { buildSheetPartWrites, applyPendingSheetParts } from "./sheet-parts.ts";
 import type { WorkTable } from "../work-table.ts";
 
@@ -77,20 +77,29 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
     provinces: readonly string[],
     day: LocalDate,
   ): Promise<UnitWithOfficers[]> => {
-    const [organisations, roles] = await Promise.all([
-      mapInBatches(provinces, (province) =>
-        table.queryAll(Organisation, {
-          index: "byPlace",
-          partition: indexPartitions.placeOfProvince(province),
-          projection: Object.keys(Organisation.shape),
-        }),
-      ),
-      table.queryAll(PersonRole, {
-        ...buildRoleQuery("officer"),
-        projection: Object.keys(PersonRole.shape),
+    const organisations = await mapInBatches(provinces, (province) =>
+      table.queryAll(Organisation, {
+        index: "byPlace",
+        partition: indexPartitions.placeOfProvince(province),
+        projection: Object.keys(Organisation.shape),
       }),
-    ]);
+    );
     const active = organisations.flat().filter((organisation) => isInForce(organisation, day));
+    // The index of officers is nationwide, so a single province reads its units' own rows.
+    const roles =
+      provinces.length === 1
+        ? (
+            await table.getMany(
+              SeatListRow,
+              active.map(({ id }) => keys.organisationSeats(id)),
+            )
+          )
+            .flat()
+            .filter(({ role }) => role === "officer")
+        : await table.queryAll(PersonRole, {
+            ...buildRoleQuery("officer"),
+            projection: Object.keys(PersonRole.shape),
+          });
     const officers = new Map(active.map(({ id }) => [id, new Set<string>()]));
     for (const role of roles)
       if (isInForce(role, day)) officers.get(role.organisationId)?.add(role.personId);
@@ -126,28 +135,39 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
     find: (id) => table.get(RegistryImport, keys.sheet(id)),
 
     commit: (sheet, event) =>
-      writeWithSeatLog(table, async () => {
-        if (await hasChangedSince(sheet))
-          throw new IllegalMove(`Registry has changed since import ${sheet.id} was validated`);
-        const at = clock.now();
-        return {
-          event: { ...event, at },
-          sheet: sheet.id,
-          writes: [
-            {
-              set: { state: "counted", committedAt: at },
-              at: keys.sheet(sheet.id),
-              when: { state: "checked" },
-            },
-          ],
-        };
-      }),
-
+      writeWithSeatLog(
+        table,
+        async () => {
+          if (await hasChangedSince(sheet))
+            throw new IllegalMove(`Registry has changed since import ${sheet.id} was validated`);
+          const at = clock.now();
+          return {
+            event: { ...event, at },
+            sheet: { id: sheet.id, provinces: sheet.provinces },
+            writes: [
+              {
+                set: { state: "counted", committedAt: at },
+                at: keys.sheet(sheet.id),
+                when: { state: "checked" },
+              },
+            ],
+          };
+        },
+        undefined,
+        sheet.provinces,
+      ),
     resumeImport: async (seconds, sheetId) => {
       const deadline = performance.now() + seconds * 1000;
-      const { sheet } = await loadSeatLogHead(table);
-      if (sheet === undefined || (sheetId ?? sheet) !== sheet) return 1;
-      return applyPendingSheetParts(table, sheet, () => performance.now() < deadline);
+      const ids = listImportIds(await loadSeatLogHead(table)).filter(
+        (id) => (sheetId ?? id) === id,
+      );
+      let progress = 1;
+      for (const id of ids)
+        progress = Math.min(
+          progress,
+          await applyPendingSheetParts(table, id, () => performance.now() < deadline),
+        );
+      return progress;
     },
   };
 };

@@ -1,10 +1,7 @@
 import {
-  Campaign,
-  Cluster,
   Organisation,
   Person,
   PersonRole,
-  Season,
   type Seat,
 } from "../../../../schemas/registry/registry.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
@@ -19,7 +16,13 @@ import type { Clock } from "../../../ports/system.ts";
 import { createJoinRequestMethods } from "../seats/join-requests.ts";
 import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { registryBatchSize, buildEditedRowWrites, keepFormerFacts } from "./edited-rows.ts";
+import { createSeasonMethods } from "./dynamo-seasons.ts";
+import {
+  registryBatchSize,
+  buildEditedRowWrites,
+  keepFormerFacts,
+  findEditedProvinces,
+} from "./edited-rows.ts";
 import { createSeatTermMethods } from "../awards/dynamo-holdings.ts";
 import { createMergerMethods } from "./dynamo-mergers.ts";
 import { createPastAwardMethods } from "../awards/dynamo-past-awards.ts";
@@ -175,30 +178,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       ];
       return { holders: await attachPeople(uniqueSeats, people), hasMore };
     },
-    findCluster: (id, year) => table.get(Cluster, keys.cluster(id, year)),
-    listClusters: async (year, allianceId) => {
-      const query = {
-        index: "byPlace",
-        partition: indexPartitions.placeOfClusters(year, allianceId),
-      } as const;
-      return (await table.queryAll(Cluster, query)).toSorted((a, b) =>
-        compareNames(a.name, b.name),
-      );
-    },
-    findSeason: (id) => table.get(Season, keys.season(id)),
-    listSeasons: (allianceId) =>
-      table.queryAll(Season, {
-        index: "byPlace",
-        partition: indexPartitions.placeOfSeasons(allianceId),
-        newestFirst: true,
-      }),
-    findCampaign: (id) => table.get(Campaign, keys.campaign(id)),
-    findSeasonCampaign: async ({ campaignId }) =>
-      campaignId === undefined ? undefined : table.get(Campaign, keys.campaign(campaignId)),
-    findCampaignsForSeasons: (seasons) => {
-      const ids = new Set(seasons.flatMap(({ campaignId }) => campaignId ?? []));
-      return table.getMany(Campaign, [...ids].map(keys.campaign));
-    },
+    ...createSeasonMethods(table),
     ...createJoinRequestMethods(table),
     saveJoinRequest: (unit, { mails = [], ...rows } = {}) =>
       table.write([
@@ -208,7 +188,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       ]),
     savePhone: (id, phone) =>
       table.write([{ at: keys.person(id), set: { phone }, when: "present" }]),
-    saveEdit: (rows, { mails = [], answeredRequest, proposal, precondition, ...context }) =>
+    saveEdit: async (rows, { mails = [], answeredRequest, proposal, precondition, ...context }) =>
       writeWithSeatLog(
         table,
         async () => {
@@ -240,6 +220,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
           };
         },
         precondition,
+        await findEditedProvinces(table, rows),
       ),
     saveMergerEffects: async (organisations) => {
       const writes = organisations.flatMap(buildMergerEffectWrites);

@@ -19,34 +19,42 @@ export const createScaleMethods = (
     listScales: (year, allianceId) =>
       table.queryAll(ScoringScale, { partition: keys.scale("", year, allianceId).PK }),
     saveScale: (newScale, { actor, facts }, shownVersion) =>
-      writeWithSeatLog(table, async () => {
-        const { clusterId, allianceId, year, criteria } = newScale;
-        const existing = await findScale(clusterId, year, allianceId);
-        if (existing?.used)
-          throw new IllegalMove(
-            `Scale of cluster ${clusterId} for ${year} has already been used for scoring`,
-          );
-        const version = existing?.version ?? 0;
-        if (shownVersion !== undefined && shownVersion !== version)
-          throw new IllegalMove(`Scale of cluster ${clusterId} for ${year} was replaced meanwhile`);
-        return {
-          event: { kind: existing ? "corrected" : "added", at: clock.now(), actor, facts },
-          writes: [
-            {
-              put: {
-                ...keys.scale(clusterId, year, allianceId),
-                clusterId,
-                ...(allianceId !== undefined && { allianceId }),
-                year,
-                criteria,
-                used: false,
-                version: version + 1,
+      writeWithSeatLog(
+        table,
+        async () => {
+          const { clusterId, allianceId, year, criteria } = newScale;
+          const existing = await findScale(clusterId, year, allianceId);
+          if (existing?.used)
+            throw new IllegalMove(
+              `Scale of cluster ${clusterId} for ${year} has already been used for scoring`,
+            );
+          const version = existing?.version ?? 0;
+          if (shownVersion !== undefined && shownVersion !== version)
+            throw new IllegalMove(
+              `Scale of cluster ${clusterId} for ${year} was replaced meanwhile`,
+            );
+          return {
+            event: { kind: existing ? "corrected" : "added", at: clock.now(), actor, facts },
+            writes: [
+              {
+                put: {
+                  ...keys.scale(clusterId, year, allianceId),
+                  clusterId,
+                  ...(allianceId !== undefined && { allianceId }),
+                  year,
+                  criteria,
+                  used: false,
+                  version: version + 1,
+                },
+                when: existing ? { version } : "absent",
               },
-              when: existing ? { version } : "absent",
-            },
-          ],
-        };
-      }),
+            ],
+          };
+        },
+        undefined,
+        // No import writes a scale.
+        [],
+      ),
     markScaleUsed: async ({ clusterId, allianceId, year, criteria, used, version }) => {
       if (used) return;
       const at = keys.scale(clusterId, year, allianceId);

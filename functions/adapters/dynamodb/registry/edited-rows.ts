@@ -74,3 +74,14 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
     clusters: merge(clusters, storedClusters),
   };
 }
+
+/** Returns the provinces whose imports an edit can conflict with. People belong to none, so to all. */
+export async function findEditedProvinces(
+  table: WorkTable,
+  { organisations = [], clusters = [], people = [], roles = [] }: Partial<RegistryFile>,
+): Promise<string[] | undefined> {
+  if (people.length + roles.length > 0) return undefined;
+  const ids = new Set(clusters.flatMap(({ allianceId }) => allianceId ?? []));
+  const alliances = await table.getMany(Organisation, [...ids].map(keys.organisation));
+  return [...organisations, ...alliances].map(({ province }) => province);
+}

@@ -215,8 +215,10 @@ export const buildRegistryWrites = (file: RegistryFile): TableWrite[] => [
   ...file.clusters.map((cluster) => ({
     put: {
       ...keys.cluster(cluster.id, cluster.year),
-      placePK: indexPartitions.placeOfClusters(cluster.year, cluster.allianceId),
-      placeSK: cluster.id,
+      ...(!cluster.dissolved && {
+        placePK: indexPartitions.placeOfClusters(cluster.year, cluster.allianceId),
+        placeSK: cluster.id,
+      }),
       ...cluster,
     },
   })),

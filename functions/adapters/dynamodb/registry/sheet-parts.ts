@@ -9,7 +9,7 @@ import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { keepFormerFacts } from "./edited-rows.ts";
-import { buildRegistryWrites } from "./registry-writes.ts";
+import { buildRegistryWrites, buildPersonWrites } from "./registry-writes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
@@ -44,10 +44,15 @@ export const buildSheetPartWrites = (
   const parts: RegistryImportChange[][] = [];
   let capacity = 0;
   for (const change of changes) {
-    const { organisations, people, roles, mails } = change;
+    const { organisations, people, roles, mails, clusters = [] } = change;
     // An organisation also writes its name row. A seat also writes the person's and the
     // organisation's seat lists.
-    const size = 2 * organisations.length + people.length + 3 * roles.length + mails.length;
+    const size =
+      2 * organisations.length +
+      people.flatMap(buildPersonWrites).length +
+      3 * roles.length +
+      mails.length +
+      clusters.length;
     capacity -= size;
     if (capacity < 0) {
       parts.push([]);
@@ -110,7 +115,7 @@ const applyPart = async (
     organisations: partChanges.flatMap(({ organisations }) => organisations),
     people: partChanges.flatMap(({ people }) => people),
     roles: partChanges.flatMap(({ roles }) => roles),
-    clusters: [],
+    clusters: partChanges.flatMap(({ clusters = [] }) => clusters),
     campaigns: [],
     seasons: [],
     pastAwards: [],

@@ -1,6 +1,7 @@
 import { seatRules } from "../../../../schemas/catalogue/seat-rules.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import type { RegistryImport } from "../../../../schemas/registry/registry-sheet.ts";
 import { Person, PersonRole } from "../../../../schemas/registry/registry.ts";
 import {
   type NewSeatEvent,
@@ -36,19 +37,27 @@ export const loadSeatEvents = (table: WorkTable): Promise<SeatEvent[]> =>
 export const loadSeatLogHead = async (table: WorkTable): Promise<SeatLogHead> =>
   (await table.get(SeatLogHead, keys.seatLogHead())) ?? { version: 0, chainHead: genesisHash };
 
+/** Lists the spreadsheet imports that may still have rows to write. */
+export const listImportIds = ({ sheet, sheets = [] }: SeatLogHead): string[] => [
+  ...(sheet === undefined ? [] : [sheet]),
+  ...sheets.map(({ id }) => id),
+];
+
 /**
  * Writes a registry change and its seat log event in one transaction. Changes are serialised: if
- * another is logged first, `change` runs again on fresh data and may throw.
+ * another is logged first, `change` runs again on fresh data and may throw. With `provinces` the
+ * change concerns only these, and does not wait for the import of another.
  */
 export const writeWithSeatLog = async (
   table: WorkTable,
   change: () => Promise<{
     readonly event: NewSeatEvent;
     readonly writes: readonly TableWrite[];
-    /** The id of a spreadsheet import that this event commits. Its rows are written afterwards. */
-    readonly sheet?: string;
+    /** A spreadsheet import that this event commits. Its rows are written afterwards. */
+    readonly sheet?: Pick<RegistryImport, "id" | "provinces">;
   }>,
   precondition?: Precondition,
+  provinces?: readonly string[],
 ): Promise<void> => {
   // Set just before the write. If the log has not advanced since, the conflict is in the change
   // itself and a retry would not help.
@@ -59,7 +68,11 @@ export const writeWithSeatLog = async (
     async () => {
       logVersion = undefined;
       const logHead = await loadSeatLogHead(table);
-      if (logHead.sheet !== undefined) await applyPendingSheetParts(table, logHead.sheet);
+      const unrelated = (logHead.sheets ?? []).filter((other) =>
+        provinces?.every((one) => !other.provinces.includes(one)),
+      );
+      for (const id of listImportIds(logHead))
+        if (!unrelated.some((other) => other.id === id)) await applyPendingSheetParts(table, id);
       if (precondition) {
         // Cached rows may be older than the log head, on which the write is conditional.
         invalidateRequestCache();
@@ -73,10 +86,16 @@ export const writeWithSeatLog = async (
         sha256Hex,
       );
       const last = events.at(-1);
+      const sheets = [...unrelated, ...(sheet ? [sheet] : [])];
       logVersion = logHead.version;
       await table.write([
         {
-          put: { ...keys.seatLogHead(), version: last?.number, chainHead: last?.hash, sheet },
+          put: {
+            ...keys.seatLogHead(),
+            version: last?.number,
+            chainHead: last?.hash,
+            ...(sheets.length > 0 && { sheets }),
+          },
           when: logHead.version === 0 ? "absent" : { version: logHead.version },
         },
         ...events.map((chainedEvent): TableWrite => ({

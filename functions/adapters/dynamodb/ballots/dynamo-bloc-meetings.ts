@@ -1,0 +1,64 @@
+import { DossierFile } from "../../../../schemas/files/dossier.ts";
+import { BlocMeeting } from "../../../../schemas/votes/bloc-meeting.ts";
+import type { SessionStore } from "../../../ports/sessions.ts";
+import { type ItemKey, keys } from "../keys.ts";
+import { BodySessionsRow } from "../session-items.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+
+export const meetingKey = (id: string): ItemKey => ({ PK: `BLOC-MEETING#${id}`, SK: "MEETING" });
+const fileKey = (id: string, fileId: string): ItemKey => ({
+  ...meetingKey(id),
+  SK: `FILE#${fileId}`,
+});
+const seasonPartition = (seasonId: string): string => `BLOC-MEETINGS#${seasonId}`;
+
+/** Creates the session store's methods for blocs' meetings. Each shares a partition with its files. */
+export const createMeetingMethods = (
+  table: WorkTable,
+): Pick<SessionStore, "findMeeting" | "listMeetingFiles" | "listMeetings" | "saveMeeting"> => ({
+  findMeeting: (id) => table.get(BlocMeeting, meetingKey(id)),
+  listMeetings: (seasonId) =>
+    table.queryAll(BlocMeeting, { index: "byPlace", partition: seasonPartition(seasonId) }),
+  listMeetingFiles: async (id) => {
+    const { PK: partition, SK: prefix } = fileKey(id, "");
+    const files = await table.queryAll(DossierFile, { partition, prefix });
+    return files.toSorted((a, b) => a.receivedAt.localeCompare(b.receivedAt));
+  },
+  saveMeeting: async (meeting, { files = [], openings } = {}) => {
+    const { id, seasonId, date, version } = meeting;
+    const saved = { ...meeting, version: version + 1 };
+    await table.write([
+      {
+        put: {
+          ...meetingKey(id),
+          placePK: seasonPartition(seasonId),
+          placeSK: `${date}#${id}`,
+          ...saved,
+        },
+        when: version === 0 ? "absent" : { version },
+      },
+      ...files.map((file) => ({ put: { ...fileKey(id, file.id), ...file } })),
+      ...(openings === undefined ? [] : [await buildOpeningWrite(table, meeting, openings)]),
+    ]);
+    return saved;
+  },
+});
+
+async function buildOpeningWrite(
+  table: WorkTable,
+  { id, seasonId, clusterId }: BlocMeeting,
+  openings: number,
+): Promise<TableWrite> {
+  const key = keys.bodySessions(seasonId, "cluster", clusterId);
+  const { sessionIds = [], meetingIds = [] } = (await table.get(BodySessionsRow, key)) ?? {};
+  return {
+    put: {
+      ...key,
+      sessionIds,
+      meetingIds: [...new Set([...meetingIds, id])],
+      version: openings + 1,
+    },
+    when: openings === 0 ? "absent" : { version: openings },
+  };
+}

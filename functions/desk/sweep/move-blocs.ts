@@ -1,0 +1,50 @@
+import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { type SuccessorMap, clusterAfterMergers } from "../../registry/units/mergers.rules.ts";
+
+const actor = { kind: "system" } as const;
+
+/**
+ * Moves merged alliances' blocs and scales to their successors. A running vote is no obstacle,
+ * because the units' officers keep their seats. Idempotent.
+ */
+export async function moveBlocs(
+  { registry }: Pick<Deps, "registry">,
+  successors: SuccessorMap,
+  merged: readonly Organisation[],
+  years: readonly number[],
+): Promise<void> {
+  for (const { id, province } of merged) {
+    const allianceId = successors.get(id)?.id ?? id;
+    const blocs = await mapInBatches(years, (year) => registry.listClusters(year, id));
+    for (const bloc of blocs.flat()) {
+      const facts = {
+        name: `${bloc.name}, ${bloc.year}`,
+        organisation: allianceId,
+        reason: "Sáp nhập liên minh",
+      };
+      const scale = await registry.findScale(bloc.id, bloc.year, id);
+      if (scale) await copyScale(registry, { ...scale, allianceId }, facts);
+      // Most provinces number their blocs alike.
+      const moved = {
+        ...clusterAfterMergers(bloc, successors),
+        allianceId,
+        name: `${bloc.name} (${province})`,
+      };
+      await registry.saveEdit({ clusters: [moved] }, { kind: "corrected", actor, facts });
+    }
+  }
+}
+
+async function copyScale(
+  registry: Deps["registry"],
+  scale: ScoringScale,
+  facts: Readonly<Record<string, string>>,
+): Promise<void> {
+  const findCopy = () => registry.findScale(scale.clusterId, scale.year, scale.allianceId);
+  if (!(await findCopy())) await registry.saveScale(scale, { actor, facts });
+  const copy = await findCopy();
+  if (copy && scale.used) await registry.markScaleUsed(copy);
+}

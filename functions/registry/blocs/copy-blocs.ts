@@ -1,0 +1,46 @@
+import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { type SignedInRequest, page } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { InvalidInput, NotFound } from "../../platform/pure/errors.ts";
+import { type Reply, seeOther } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { blocsPath } from "../../votes/session/bloc-paths.rules.ts";
+import { findReviewedAlliance, parseBlocYear, saveBlocs } from "./bloc-alliance.ts";
+import { blocLimits, copyBloc } from "./bloc.rules.ts";
+
+const dependencies = [providers.clock, providers.registry];
+
+/** Copies the previous year's blocs to a year that has none. */
+export function copyBlocs(
+  deps: DepsFrom<typeof dependencies>,
+  { viewer, query, form }: SignedInRequest,
+): Promise<Reply> {
+  const { registry, clock } = deps;
+  return retryOnConflict(async () => {
+    const alliance = await findReviewedAlliance(deps, viewer, query);
+    if (!alliance) throw new NotFound("The viewer does not review for the requested alliance");
+    const target = { allianceId: alliance.id, year: parseBlocYear(form.get("year") ?? undefined) };
+    const [blocs, previous] = await Promise.all([
+      registry.listClusters(target.year, alliance.id),
+      registry.listClusters(target.year - 1, alliance.id),
+    ]);
+    if (blocs.length > 0) return seeOther(blocsPath(target));
+    const units = await registry.findOrganisations(previous.flatMap(({ members }) => members));
+    const activeIds = new Set(
+      units.filter((unit) => isInForce(unit, toLocalDate(clock.now()))).map(({ id }) => id),
+    );
+    const copies = previous.flatMap((bloc) => copyBloc(bloc, target.year, activeIds) ?? []);
+    if (copies.length > blocLimits.maxPerYear)
+      throw new InvalidInput(`A year has at most ${blocLimits.maxPerYear} blocs`);
+    if (copies.length > 0) await saveBlocs(deps, viewer, { ...target, blocs }, copies);
+    return seeOther(blocsPath(target));
+  });
+}
+
+export const handler = page({
+  name: "copy-blocs",
+  for: audiences.reviewers,
+  run: inject(dependencies, copyBlocs),
+});

@@ -1,0 +1,138 @@
+import { Line } from "../../../schemas/primitives.ts";
+import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { compareUnitNames } from "../../../schemas/values/name-order.ts";
+import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { type SignedInRequest, page } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { type Reply, seeOther } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { blocsPath } from "../../votes/session/bloc-paths.rules.ts";
+import { isEditableOrganisation } from "../units/organisation.rules.ts";
+import { findReviewedAlliance, parseBlocYear, saveBlocs } from "./bloc-alliance.ts";
+import { blocForm, checkBloc } from "./bloc-form.rules.ts";
+import { BlocPage } from "./bloc.page.tsx";
+import { blocLimits, hasSameMembers, newBlocId } from "./bloc.rules.ts";
+import { blocMessages } from "./blocs.messages.ts";
+import { loadBlocYear } from "./load-bloc-year.ts";
+
+const dependencies = [providers.clock, providers.hasher, providers.registry, providers.sessions];
+type EditDeps = DepsFrom<typeof dependencies>;
+
+/** Lets a province's reviewer add, correct or dissolve one of its blocs. */
+export function editBloc(deps: EditDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, params, query, viewer, form, method } = request;
+  const { language } = pageContext;
+  return retryOnConflict(async () => {
+    const alliance = await findReviewedAlliance(deps, viewer, query);
+    if (!alliance) throw new NotFound("The viewer does not review for the requested alliance");
+    const stored = await loadBlocYear(deps, alliance.id, parseBlocYear(params["year"]));
+    const { allianceId, year, blocs } = stored;
+    const before = blocs.find(({ id }) => id === params["bloc"]);
+    if (!before && params["bloc"] !== "new") {
+      const gone = await deps.registry.findCluster(params["bloc"] ?? "", year);
+      if (gone?.dissolved && gone.allianceId === allianceId) return seeOther(blocsPath(stored));
+      throw new NotFound(`Alliance ${allianceId} has no such bloc in ${year}`);
+    }
+    const members = (await deps.registry.findOrganisations(before?.members ?? [])).toSorted(
+      (a, b) => compareUnitNames(a.name, b.name),
+    );
+    const added = await findTypedUnits(deps, alliance, method === "POST" ? form.get("added") : "");
+    const toBloc = (
+      name: string,
+      leader: string,
+      deputy: string | undefined,
+      kept: readonly string[],
+    ): Cluster => ({
+      id: before?.id ?? newBlocId(stored, name, deps.hasher),
+      allianceId,
+      year,
+      name,
+      leader,
+      members: [...new Set([...kept, ...added.units.map(({ id }) => id)])],
+      ...(deputy !== undefined && { deputy }),
+    });
+    const posted = toBloc(
+      Line.parse(form.get("name") ?? ""),
+      form.get("leader") ?? "",
+      form.getAll("deputy").find((id) => id !== ""),
+      form.getAll("members"),
+    );
+    // A form that arrives twice has already been saved.
+    const isSaved = (before ? [before] : blocs).some(
+      (one) => one.name === posted.name && hasSameMembers(one, posted),
+    );
+    if (isSaved && added.unknown === undefined && !form.has("dissolve"))
+      return seeOther(blocsPath(stored));
+    return serveForm(request, {
+      form: blocForm(language, alliance, members),
+      stored: before && {
+        name: before.name,
+        leader: before.leader,
+        deputy: before.deputy,
+        members: before.members,
+      },
+      defaults: before ? undefined : { leader: allianceId },
+      render: (state) => BlocPage({ pageContext, year: stored, form: state, isNew: !before }),
+      save: async ({ name, leader, deputy, members: kept = [], dissolve }) => {
+        if (added.unknown !== undefined)
+          return { errors: { added: blocMessages[language].form.unknown(added.unknown) } };
+        const bloc =
+          before && dissolve
+            ? { ...before, dissolved: true as const }
+            : toBloc(name, leader, deputy, kept);
+        const errors = checkBloc(
+          bloc,
+          stored,
+          new Map(added.units.map((unit) => [unit.id, unit.name])),
+          language,
+        );
+        if (errors) return { errors };
+        await saveBlocs(deps, viewer, stored, [bloc]);
+        return blocsPath(stored);
+      },
+    });
+  });
+}
+
+/** Finds the province's unit for each line. `unknown` is the first line that names none, or several. */
+async function findTypedUnits(
+  { clock, registry }: EditDeps,
+  { province }: Organisation,
+  text: string | null,
+): Promise<{ readonly units: Organisation[]; readonly unknown: string | undefined }> {
+  const lines = (text ?? "")
+    .split("\n")
+    .map((line) => Line.parse(line).slice(0, 200))
+    .filter((line) => line !== "")
+    .slice(0, blocLimits.maxMembers + 1);
+  const found = await mapInBatches(lines, async (name) => {
+    const typed = {
+      name,
+      province,
+      ...(isRegistrationNumber(name) && { registrationNumber: name }),
+    };
+    const similar = await registry.listSimilarUnits(typed, toLocalDate(clock.now()));
+    const units = (await registry.findOrganisations(similar.map(({ id }) => id))).filter(
+      isEditableOrganisation,
+    );
+    const exact = units.filter((unit) => unit.name === name);
+    const [unit, second] = exact.length > 0 ? exact : units;
+    return second ? undefined : unit;
+  });
+  return {
+    units: found.filter((unit) => unit !== undefined),
+    unknown: lines.find((_, index) => !found[index]),
+  };
+}
+
+export const handler = page({
+  name: "edit-bloc",
+  for: audiences.reviewers,
+  run: inject(dependencies, editBloc),
+});

@@ -1,0 +1,158 @@
+import type { Cluster } from "../../../schemas/registry/registry.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
+import { isPrintable } from "../../../schemas/values/printable.ts";
+import {
+  type BlocYear,
+  blocLimits,
+  blocNameKey,
+  findSizeProblem,
+  hasSameMembers,
+  newBlocId,
+  toBlocName,
+} from "../blocs/bloc.rules.ts";
+import type { RowChange } from "./check-sheet.rules.ts";
+import type { InvalidSheetCell, SheetProblem, SheetRow } from "./read-sheet.rules.ts";
+
+type Role = "leader" | "deputy" | "member";
+
+const roleNames: Readonly<Record<Role, RegExp>> = {
+  leader: /^(?:khoi truong|truong khoi|truong)(?: thi dua)?$/u,
+  deputy: /^(?:khoi pho|pho khoi(?: truong)?|pho)(?: thi dua)?$/u,
+  member: /^(?:thanh vien|tv)(?: khoi)?$/u,
+};
+
+const parseRole = (text: string): Role | undefined =>
+  (["leader", "deputy", "member"] as const).find((role) =>
+    roleNames[role].test(normaliseForSearch(text)),
+  );
+
+/** Dashes and "không" say that there is nothing to enter. */
+const isBlank = (text: string): boolean => /^(?:[-–—]*|không)$/iu.test(text);
+const namesTwoBlocs = /;|kh[ốo]i.+kh[ốo]i|\d ?(?:[,&+]|và) ?\d/iu;
+
+/** A bloc while the rows are applied to it. */
+type Draft = {
+  bloc: Cluster;
+  /** The last row that changed it, where an error about the whole bloc is shown. */
+  changedBy?: SheetRow;
+  /** The row that moved its leader away. */
+  leftBy?: SheetRow;
+  readonly namedRoles: Set<Role>;
+};
+
+type Report = (row: SheetRow, column: "bloc" | "role", problem: SheetProblem) => void;
+
+export const namesBloc = ({ row }: Pick<RowChange, "row">): boolean =>
+  !isBlank(row.bloc) || parseRole(row.role) !== undefined;
+
+/**
+ * Applies one province's rows to its blocs, and returns those that change. An empty cell changes
+ * nothing. The alliance leads a bloc that has no leading unit, and one without members is dissolved.
+ */
+export function planSheetBlocs(
+  changes: readonly RowChange[],
+  stored: BlocYear,
+  sha256: (text: string) => string,
+): { readonly blocs: Cluster[]; readonly wrong: InvalidSheetCell[] } {
+  const { allianceId, year } = stored;
+  const wrong: InvalidSheetCell[] = [];
+  const report: Report = (row, column, problem) => {
+    wrong.push({ cell: row.at(column), found: row[column], problem });
+  };
+  const drafts = stored.blocs.map((bloc): Draft => ({ bloc, namedRoles: new Set() }));
+  const byName = new Map(drafts.map((draft) => [blocNameKey(draft.bloc.name), draft]));
+  const byMember = new Map(drafts.flatMap((draft) => draft.bloc.members.map((id) => [id, draft])));
+  const findOrAdd = (text: string): Draft => {
+    const found = byName.get(blocNameKey(text));
+    if (found) return found;
+    const id = newBlocId(stored, text, sha256);
+    const draft: Draft = {
+      bloc: { id, allianceId, year, name: toBlocName(text), members: [], leader: allianceId },
+      namedRoles: new Set(),
+    };
+    byName.set(blocNameKey(text), draft);
+    drafts.push(draft);
+    return draft;
+  };
+  for (const {
+    row,
+    organisation: { id },
+  } of changes) {
+    const problem = isBlank(row.bloc) ? undefined : findNameProblem(row.bloc);
+    if (problem) {
+      report(row, "bloc", problem);
+      continue;
+    }
+    const current = byMember.get(id);
+    const target = isBlank(row.bloc) ? current : findOrAdd(row.bloc);
+    if (target && target !== current) moveUnit(id, row, current, target);
+    applyRole(id, row, target, report);
+  }
+  const blocs = drafts.flatMap((draft, index) => finishDraft(draft, index, stored, report) ?? []);
+  return { blocs, wrong };
+}
+
+function findNameProblem(text: string): SheetProblem | undefined {
+  if (namesTwoBlocs.test(text)) return "bloc-two";
+  if (!isPrintable(text)) return "unprintable";
+  const isError = text.startsWith("#");
+  return isError || text.length > blocLimits.maxNameChars || blocNameKey(text) === ""
+    ? "bloc-name"
+    : undefined;
+}
+
+function moveUnit(id: string, row: SheetRow, from: Draft | undefined, to: Draft): void {
+  if (from) {
+    if (from.bloc.leader === id) from.leftBy = row;
+    from.bloc = {
+      ...withoutRole(from.bloc, id),
+      members: from.bloc.members.filter((member) => member !== id),
+    };
+    from.changedBy = row;
+  }
+  to.bloc = { ...to.bloc, members: [...to.bloc.members, id] };
+  to.changedBy = row;
+}
+
+const withoutRole = ({ deputy, ...bloc }: Cluster, id: string): Cluster => ({
+  ...bloc,
+  ...(deputy !== undefined && deputy !== id && { deputy }),
+  ...(bloc.leader === id && { leader: bloc.allianceId ?? id }),
+});
+
+function applyRole(id: string, row: SheetRow, draft: Draft | undefined, report: Report): void {
+  const role = parseRole(row.role);
+  if (role === undefined) {
+    // Without a bloc, the column may well hold the officer's job title.
+    if (!isBlank(row.role) && !isBlank(row.bloc)) report(row, "role", "role");
+  } else if (!draft) {
+    if (role !== "member") report(row, "role", "role-outside");
+  } else if (role !== "member" && draft.namedRoles.has(role)) {
+    report(row, "role", "role-twice");
+  } else {
+    const next = { ...withoutRole(draft.bloc, id), ...(role !== "member" && { [role]: id }) };
+    if (next.leader !== draft.bloc.leader || next.deputy !== draft.bloc.deputy)
+      draft.changedBy = row;
+    draft.bloc = next;
+    draft.namedRoles.add(role);
+  }
+}
+
+function finishDraft(
+  { bloc, changedBy, leftBy, namedRoles }: Draft,
+  index: number,
+  { blocs, lockedIds, places }: BlocYear,
+  report: Report,
+): Cluster | undefined {
+  const before = blocs.find(({ id }) => id === bloc.id);
+  if (!changedBy || (before && hasSameMembers(before, bloc))) return undefined;
+  if (lockedIds.has(bloc.id)) report(changedBy, "bloc", "bloc-voted");
+  else if (before && bloc.members.length === 0) return { ...before, dissolved: true };
+  else if (leftBy && !namedRoles.has("leader")) report(leftBy, "bloc", "leader-left");
+  else {
+    const problem =
+      index >= blocLimits.maxPerYear ? "bloc-many" : findSizeProblem(bloc.members.length, places);
+    if (problem) report(changedBy, "bloc", problem);
+  }
+  return bloc;
+}

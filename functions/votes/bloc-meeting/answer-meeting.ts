@@ -1,0 +1,196 @@
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import { Id } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
+import * as providers from "../../adapters/providers.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { currentFiles } from "../../nominations/files/file-order.rules.ts";
+import { getUploadStatus, uploadReturnQuery } from "../../nominations/files/files.rules.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { type SignedInRequest, page } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { Forbidden, InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { type Reply, htmlReply, seeOther } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { belongsToCluster, findOrganiserSeat } from "../session/session-body.rules.ts";
+import { applyMeeting } from "./apply-meeting.ts";
+import type { MeetingObstacle } from "./bloc-meeting.messages.ts";
+import { BlocMeetingPage, type MeetingPageProps } from "./bloc-meeting.page.tsx";
+import { isMeetingCurrent, mayConfirmMeeting, meetingAnswerForms } from "./bloc-meeting.rules.ts";
+import {
+  type BlocInSeason,
+  hasOtherReviewer,
+  loadBlocInSeason,
+  loadMeetingChoices,
+} from "./meeting-context.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.executions,
+  providers.files,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+type MeetingDeps = DepsFrom<typeof dependencies>;
+
+type Context = BlocInSeason & {
+  readonly request: SignedInRequest;
+  readonly meeting: BlocMeeting;
+  readonly files: readonly DossierFile[];
+};
+
+/**
+ * Shows a meeting's record, opens a page of its minutes (`?file=`), and lets it be sent, sent back
+ * or confirmed. A repeated POST finishes an interrupted one.
+ */
+export function answerMeeting(deps: MeetingDeps, request: SignedInRequest): Promise<Reply> {
+  const { method, query, viewer, form } = request;
+  return retryOnConflict(async () => {
+    const context = await loadContext(deps, request);
+    const { meeting, files, bloc } = context;
+    if (method === "GET" && query.has("file")) {
+      const file = currentFiles(files).find(({ id }) => id === query.get("file"));
+      if (!file) throw new NotFound(`Meeting ${meeting.id} has no such file`);
+      return seeOther(await deps.files.createViewUrl(file));
+    }
+    if (method === "GET") return show(deps, context);
+    if (!findOrganiserSeat(viewer, bloc))
+      throw new Forbidden(`The viewer may not change meeting ${meeting.id}`);
+    const result = form.has("remove") ? await removeFile(deps, context) : await act(deps, context);
+    if (!("entries" in result)) return result;
+    await applyMeeting(deps, result, context);
+    return seeOther(routes.meeting(meeting.id));
+  });
+}
+
+/** Members see the record once it is confirmed. */
+async function loadContext(deps: MeetingDeps, request: SignedInRequest): Promise<Context> {
+  const { viewer, params } = request;
+  const id = Id.safeParse(params["id"]).data;
+  const meeting = id === undefined ? undefined : await deps.sessions.findMeeting(id);
+  if (!meeting) throw new NotFound("The requested meeting was not found");
+  const { season, bloc } = await loadBlocInSeason(deps, meeting.seasonId, meeting.clusterId);
+  const isReader = belongsToCluster(viewer, bloc) || findDeskSeat(viewer) !== undefined;
+  if (!findOrganiserSeat(viewer, bloc) && !(meeting.confirmed && isReader))
+    throw new NotFound(`Meeting ${meeting.id} is not visible to the viewer`);
+  return {
+    request,
+    meeting,
+    season,
+    bloc,
+    files: await deps.sessions.listMeetingFiles(meeting.id),
+  };
+}
+
+async function removeFile(
+  deps: MeetingDeps,
+  { request, meeting, files }: Context,
+): Promise<BlocMeeting> {
+  const file = files.find(({ id, removed }) => id === request.form.get("remove") && !removed);
+  return file && meeting.state === "draft"
+    ? deps.sessions.saveMeeting(meeting, { files: [{ ...file, removed: true }] })
+    : meeting;
+}
+
+/** Returns the record as saved, or the page that says why it was not. */
+async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | Reply> {
+  const {
+    meeting,
+    bloc,
+    request: { form, viewer, pageContext },
+  } = context;
+  const action = (["send", "return", "confirm"] as const).find((name) => name === form.get("act"));
+  if (!action) throw new InvalidInput("The form field act must be send, return or confirm");
+  if (action === "confirm" && !mayConfirmMeeting(viewer, bloc, meeting))
+    throw new Forbidden(`The viewer may not confirm meeting ${meeting.id}`);
+  const isDone = {
+    send: meeting.state !== "draft",
+    return: meeting.state === "draft",
+    confirm: meeting.confirmed !== undefined,
+  };
+  if (isDone[action]) return meeting;
+  // Nobody sends or confirms a result that they have not seen.
+  if (
+    form.get("seen") !== String(meeting.version) ||
+    meeting.confirmed ||
+    (action === "confirm" && meeting.state === "draft")
+  )
+    return show(deps, context, { obstacle: "changed" }, 409);
+  const by = { personId: viewer.person.id, name: viewer.person.name, at: deps.clock.now() };
+  if (action === "send") return send(deps, context, by);
+  const forms = meetingAnswerForms(pageContext.language);
+  if (action === "return") {
+    const returnForm = forms.return.parse(form);
+    if (!returnForm.values) return show(deps, context, { returnForm }, 422);
+    return deps.sessions.saveMeeting({
+      ...meeting,
+      state: "draft",
+      returned: { ...by, ...returnForm.values },
+    });
+  }
+  const confirmForm = forms.confirm.parse(form);
+  if (!confirmForm.values) return show(deps, context, { confirmForm }, 422);
+  const nominations = await deps.nominations.findMany(
+    meeting.entries.map((one) => one.nominationId),
+  );
+  if (nominations.some((one) => one.state === "in-stage" && isFrozen(one)))
+    return show(deps, context, { obstacle: "frozen" }, 409);
+  return deps.sessions.saveMeeting({ ...meeting, state: "confirming", confirmed: by });
+}
+
+async function send(
+  deps: MeetingDeps,
+  context: Context,
+  sent: NonNullable<BlocMeeting["sent"]>,
+): Promise<BlocMeeting | Reply> {
+  const { meeting, bloc, files } = context;
+  const refuse = (obstacle: MeetingObstacle) => show(deps, context, { obstacle }, 422);
+  const authorIds = [...new Set([...meeting.authorIds, sent.personId])];
+  if (currentFiles(files).length === 0) return refuse("minutes");
+  if (!(await hasOtherReviewer(deps, bloc, authorIds))) return refuse("alone");
+  const choices = await loadMeetingChoices(deps, context);
+  if (!isMeetingCurrent(meeting, choices)) {
+    // A second click has found its own nominees taken.
+    if (choices.meetings.some(({ id }) => id === meeting.id))
+      throw new StaleWrite(`Meeting ${meeting.id} was sent meanwhile`);
+    return refuse("outdated");
+  }
+  return deps.sessions.saveMeeting(
+    { ...meeting, state: "waiting", authorIds, sent },
+    { openings: choices.openings },
+  );
+}
+
+async function show(
+  deps: MeetingDeps,
+  { request, ...context }: Context,
+  problems: Pick<MeetingPageProps, "confirmForm" | "obstacle" | "returnForm"> = {},
+  status = 200,
+): Promise<Reply> {
+  const { pageContext, viewer, query } = request;
+  const { meeting, bloc, files } = context;
+  const returnTo = `${deps.publicUrl}${routes.meeting(meeting.id)}?${uploadReturnQuery("minutes", files)}`;
+  const props = {
+    ...context,
+    ...problems,
+    pageContext,
+    isOrganiser: findOrganiserSeat(viewer, bloc) !== undefined,
+    mayConfirm: mayConfirmMeeting(viewer, bloc, meeting),
+    uploadStatus: getUploadStatus(query, files),
+    uploadForm:
+      meeting.state === "draft"
+        ? await deps.files.createUploadForm(meeting.id, "minutes", returnTo)
+        : undefined,
+  };
+  return htmlReply(BlocMeetingPage(props), status);
+}
+
+export const handler = page({
+  name: "answer-meeting",
+  for: audiences.dossierReaders,
+  run: inject(dependencies, answerMeeting),
+});

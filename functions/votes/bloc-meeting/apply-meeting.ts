@@ -1,0 +1,115 @@
+import type { Cluster } from "../../../schemas/registry/registry.ts";
+import {
+  leaderSeat,
+  memberSeat,
+  overseerSeat,
+} from "../../../schemas/rules/registry/cluster.rules.ts";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
+import { recordAnswerAndResume } from "../../nominations/routing/answer-stage.ts";
+import { applyReassignment } from "../../nominations/routing/reassignment.rules.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resultAward } from "../results/results.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
+import { buildMeetingResultMail, buildMeetingReturnedMail } from "./bloc-meeting.mails.ts";
+import { describeEntry } from "./bloc-meeting.rules.ts";
+import type { BlocInSeason } from "./meeting-context.ts";
+
+type ApplyDeps = Pick<
+  Deps,
+  "clock" | "executions" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions"
+>;
+type Entry = BlocMeeting["entries"][number];
+
+/**
+ * Brings a meeting's nominations in line with its state, and sends its emails. They wait for the
+ * reviewer while it is sent, for the leader while it is a draft, and get its result once it is
+ * confirmed. Idempotent.
+ */
+export async function applyMeeting(
+  deps: ApplyDeps,
+  meeting: BlocMeeting,
+  { bloc }: BlocInSeason,
+): Promise<void> {
+  const { state, entries, returned, authorIds } = meeting;
+  if (state === "confirmed") return;
+  await mapInBatches(entries, (entry) =>
+    state === "confirming"
+      ? recordResult(deps, meeting, bloc, entry)
+      : moveNomination(deps, meeting, bloc, entry),
+  );
+  const facts = { meeting, bloc, publicUrl: deps.publicUrl };
+  if (state === "draft" && returned) {
+    const authors = await deps.registry.findPeople(
+      authorIds.filter((id) => id !== returned.personId),
+    );
+    await deps.mailer.send(...authors.map((to) => buildMeetingReturnedMail(facts, returned, to)));
+  }
+  if (state !== "confirming") return;
+  const today = toLocalDate(deps.clock.now());
+  const [authors, ...officers] = await Promise.all([
+    deps.registry.findPeople(authorIds),
+    ...bloc.members.map(async (id) =>
+      (await deps.registry.listSeatHolders(memberSeat(bloc, id), today)).map(
+        ({ person }) => person,
+      ),
+    ),
+  ]);
+  const people = new Map([...authors, ...officers.flat()].map((person) => [person.id, person]));
+  await mapInBatches(
+    [...people.values()],
+    (to) => deps.mailer.send(buildMeetingResultMail(facts, to)),
+    5,
+  );
+  await deps.sessions.saveMeeting({ ...meeting, state: "confirmed" });
+}
+
+const moveNomination = (
+  { clock, nominations }: ApplyDeps,
+  { id, state, authorIds, date }: BlocMeeting,
+  bloc: Cluster,
+  { nominationId, visit }: Entry,
+): Promise<void> =>
+  retryOnConflict(async () => {
+    const [before, stage] = await Promise.all([
+      nominations.find(nominationId),
+      nominations.findStage(nominationId, visit),
+    ]);
+    const isSent = state === "waiting";
+    if (!before || !stage || stage.answer || (before.blocMeeting?.id === id) === isSent) return;
+    const { blocMeeting: _blocMeeting, ...nomination } = before;
+    const reason = `${blocVoteMessages.vi.meetingTitle(formatShortDate(date))}: ${isSent ? "chờ xác nhận" : "cần sửa"}`;
+    const { event, ...change } = applyReassignment(
+      { ...nomination, clusterId: bloc.id, ...(isSent && { blocMeeting: { id, authorIds } }) },
+      stage,
+      isSent ? overseerSeat(bloc) : leaderSeat(bloc),
+      { actor: { kind: "system" }, at: clock.now(), reason },
+    );
+    await nominations.save({ before, ...change, events: [event] });
+  });
+
+/** A nomination that was withdrawn in the meantime keeps that answer. */
+async function recordResult(
+  deps: ApplyDeps,
+  { id, date, confirmed }: BlocMeeting,
+  bloc: Cluster,
+  entry: Entry,
+): Promise<void> {
+  const { nominationId, visit, rank } = entry;
+  const title = blocVoteMessages.vi.meetingTitle(formatShortDate(date));
+  const reason = `${title}, do ${confirmed?.name ?? ""} xác nhận. ${describeEntry(entry, "vi")}.`;
+  const facts = { stage: "cluster-vote", meeting: id, title, reason };
+  await recordAnswerAndResume(deps, {
+    nominationId,
+    visit,
+    actor: { kind: "body", name: bloc.name },
+    outcome: rank === undefined ? { outcome: "not-chosen", reason } : { outcome: "advanced" },
+    event: { kind: rank === undefined ? "not-chosen" : "voted", facts },
+    updateNomination: ({ blocMeeting: _blocMeeting, ...nomination }) => ({
+      ...nomination,
+      ...(rank !== undefined && { blocResult: { rank, award: resultAward(entry), meetingId: id } }),
+    }),
+  });
+}

@@ -1,0 +1,111 @@
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+
+/** Messages for recording and confirming the result of a bloc's meeting. */
+export const blocMeetingMessages = defineMessages({
+  vi: {
+    record: "Ghi kết quả cuộc họp",
+    lead: "Ghi đúng như biên bản. Ở bước sau, ông/bà gửi biên bản đã ký. Kết quả chỉ được tính khi Liên minh HTX tỉnh xác nhận.",
+    date: "Ngày họp",
+    present: "Số đơn vị dự họp",
+    presentHint: (quorum: number, members: number) =>
+      `Khối có ${members} thành viên; cần ít nhất ${quorum} đơn vị dự họp.`,
+    rank: (rank: number, award: string) => `Xếp thứ ${rank}: ${award}`,
+    notProposed: "Không đề nghị",
+    rankTwice: (rank: string, name: string) =>
+      `Thứ ${rank} đã ghi cho ${name}; mỗi thứ hạng chỉ có một đơn vị`,
+    next: "Lưu, rồi gửi biên bản",
+    ballotInstead: "Mở phiên bỏ phiếu kín",
+    back: "Về trang khối thi đua",
+    title: "Kết quả cuộc họp",
+    states: {
+      draft: "Chưa gửi",
+      waiting: "Chờ Liên minh tỉnh xác nhận",
+      confirming: "Đang ghi vào hồ sơ",
+      confirmed: "Đã xác nhận",
+    },
+    state: "Tình trạng",
+    sentBy: "Người gửi",
+    confirmedBy: "Người xác nhận",
+    unit: "Đơn vị",
+    result: "Kết quả",
+    edit: "Sửa kết quả",
+    minutes: "Biên bản đã ký",
+    minutesLead: "Gửi bản quét hoặc ảnh chụp từng trang.",
+    upload: "Gửi biên bản",
+    remove: "Bỏ",
+    send: "Gửi Liên minh tỉnh xác nhận",
+    checked: "Tôi đã đối chiếu kết quả với biên bản",
+    confirmLead:
+      "Khi xác nhận, kết quả được ghi vào từng hồ sơ, các thành viên được báo, và không sửa được nữa.",
+    confirm: "Xác nhận kết quả",
+    finish: "Ghi tiếp vào các hồ sơ",
+    sendBack: "Trả lại để sửa",
+    withdraw: "Rút lại để sửa",
+    reason: "Điều cần sửa",
+    returned: (name: string) => `Cần sửa, theo ${name}`,
+    obstacles: {
+      empty: "Không có hồ sơ nào đang chờ khối bình xét.",
+      alone:
+        "Kết quả cần một người thẩm định khác xác nhận, mà Liên minh tỉnh không có ai khác. Xin để cán bộ của đơn vị khối trưởng ghi và gửi kết quả, rồi ông/bà xác nhận; hoặc mở phiên bỏ phiếu kín. Nếu Liên minh là khối trưởng, người ghi là cán bộ lập hồ sơ của Liên minh.",
+      minutes: "Cần gửi biên bản đã ký trước.",
+      outdated:
+        "Danh sách hồ sơ, thành viên hoặc số suất đã thay đổi. Xin mở “Sửa kết quả” và lưu lại.",
+      frozen:
+        "Có hồ sơ đang tạm dừng xét. Xin chờ đến khi được xét tiếp, hoặc trả lại để khối ghi lại kết quả.",
+      changed: "Kết quả này vừa thay đổi, nên chưa có gì được ghi. Xin xem lại.",
+    },
+  },
+  en: {
+    record: "Record a meeting’s result",
+    lead: "Enter what the minutes say. You upload the signed minutes in the next step. The result counts once the provincial alliance confirms it.",
+    date: "Day of the meeting",
+    present: "Units present",
+    presentHint: (quorum, members) =>
+      `The bloc has ${members} members; at least ${quorum} must be present.`,
+    rank: (rank, award) => `Rank ${rank}: ${award}`,
+    notProposed: "Not proposed",
+    rankTwice: (rank, name) => `${name} already has rank ${rank}; each rank is for one unit`,
+    next: "Save, then upload the minutes",
+    ballotInstead: "Open a secret ballot",
+    back: "Back to the blocs",
+    title: "Result of the meeting",
+    states: {
+      draft: "Not sent",
+      waiting: "Awaiting the province’s confirmation",
+      confirming: "Being recorded",
+      confirmed: "Confirmed",
+    },
+    state: "State",
+    sentBy: "Sent by",
+    confirmedBy: "Confirmed by",
+    unit: "Unit",
+    result: "Result",
+    edit: "Correct the result",
+    minutes: "Signed minutes",
+    minutesLead: "Upload a scan, or a photo of each page.",
+    upload: "Upload the minutes",
+    remove: "Remove",
+    send: "Send for confirmation",
+    checked: "I have compared the result with the minutes",
+    confirmLead:
+      "Confirming records the result on each nomination and tells the members. It cannot be changed afterwards.",
+    confirm: "Confirm the result",
+    finish: "Finish recording it on the nominations",
+    sendBack: "Send back for correction",
+    withdraw: "Take back for correction",
+    reason: "What must be corrected",
+    returned: (name) => `To be corrected, says ${name}`,
+    obstacles: {
+      empty: "No nominations are waiting for this bloc.",
+      alone:
+        "Another reviewer must confirm the result, and the provincial alliance has no other. Have the leading unit’s officer record and send it, and then confirm it yourself; or open a secret ballot. If the alliance leads the bloc, its own officer records it.",
+      minutes: "Upload the signed minutes first.",
+      outdated:
+        "The nominations, members or places have changed. Open “Correct the result” and save it again.",
+      frozen: "A nomination is on hold. Wait until the hold is lifted, or send the result back.",
+      changed: "This result has just changed, so nothing was recorded. Please check it again.",
+    },
+  },
+});
+
+export type MeetingObstacle = keyof typeof blocMeetingMessages.vi.obstacles;

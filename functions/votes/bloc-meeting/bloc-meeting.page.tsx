@@ -1,0 +1,211 @@
+import { type DossierFile, maxFilesPerDocument } from "../../../schemas/files/dossier.ts";
+import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
+import { currentFiles } from "../../nominations/files/file-order.rules.ts";
+import { filesMessages } from "../../nominations/files/files.messages.ts";
+import type { UploadStatus } from "../../nominations/files/files.rules.ts";
+import { describeFileRefusal } from "../../nominations/files/refusals.messages.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
+import {
+  type PresignedUploadForm,
+  UploadForm,
+} from "../../platform/components/forms/upload-form.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { blocsPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
+import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
+import { describeEntry, meetingAnswerForms } from "./bloc-meeting.rules.ts";
+
+export type MeetingPageProps = {
+  readonly pageContext: PageContext;
+  readonly season: Season;
+  readonly bloc: Cluster;
+  readonly meeting: BlocMeeting;
+  readonly files: readonly DossierFile[];
+  readonly isOrganiser: boolean;
+  readonly mayConfirm: boolean;
+  readonly uploadStatus: UploadStatus | undefined;
+  /** Set for a draft. */
+  readonly uploadForm: PresignedUploadForm | undefined;
+  readonly obstacle?: MeetingObstacle;
+  readonly confirmForm?: FormState;
+  readonly returnForm?: FormState;
+};
+
+export const BlocMeetingPage = (props: MeetingPageProps) => {
+  const { pageContext, season, bloc, meeting, uploadStatus, obstacle } = props;
+  const { language } = pageContext;
+  const messages = blocMeetingMessages[language];
+  const { state, returned, sent, confirmed } = meeting;
+  const waiting = uploadStatus?.outcome === "received" ? undefined : uploadStatus?.outcome;
+  const invalid = props.confirmForm ?? props.returnForm;
+  const describe = (label: string, by: BlocMeeting["sent"]) =>
+    by && state !== "draft"
+      ? [{ label, value: `${by.name}, ${formatDateTime(by.at, language)}` }]
+      : [];
+  return (
+    <Layout
+      pageContext={pageContext}
+      title={messages.title}
+      script="upload"
+      {...(uploadStatus?.outcome === "checking" && {
+        refresh: { seconds: 2, to: `${routes.meeting(meeting.id)}?${uploadStatus.nextQuery}` },
+      })}
+    >
+      {invalid && <FormProblems form={invalid} />}
+      {obstacle && (
+        <Notice kind="problem" title={messages.obstacles[obstacle]}>
+          <TypedTexts form={pageContext.postedForm} />
+        </Notice>
+      )}
+      {waiting && (
+        <Notice kind="info" title={filesMessages[language][waiting]}>
+          <p>{filesMessages[language][`${waiting}Next`]}</p>
+        </Notice>
+      )}
+      <PageHead title={messages.title} caption={`${bloc.name} · ${season.name}`} />
+      {state === "draft" && returned && (
+        <Notice kind="warning" title={messages.returned(returned.name)}>
+          <p class="as-typed">{returned.reason}</p>
+        </Notice>
+      )}
+      <SummaryList
+        rows={[
+          { label: messages.state, value: messages.states[state] },
+          { label: messages.date, value: formatLongDate(meeting.date, language) },
+          { label: messages.present, value: `${meeting.present}/${meeting.members}` },
+          ...describe(messages.sentBy, sent),
+          ...describe(messages.confirmedBy, confirmed),
+        ]}
+      />
+      <DataTable
+        caption={messages.result}
+        captionHidden
+        columns={[
+          { key: "name", title: messages.unit },
+          { key: "result", title: messages.result },
+        ]}
+        rows={meeting.entries.map((entry) => ({
+          name: entry.name,
+          result: describeEntry(entry, language),
+        }))}
+      />
+      {state === "draft" && (
+        <p>
+          <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>
+        </p>
+      )}
+      <Minutes {...props} />
+      {props.isOrganiser && <Actions {...props} />}
+      {pageContext.viewer?.seats.some(({ role }) => role === "officer" || role === "reviewer") && (
+        <p>
+          <a href={blocsPath(bloc)}>{messages.back}</a>
+        </p>
+      )}
+    </Layout>
+  );
+};
+
+const Minutes = ({ pageContext: { language }, meeting, files, uploadForm }: MeetingPageProps) => {
+  const messages = blocMeetingMessages[language];
+  const path = routes.meeting(meeting.id);
+  const pages = currentFiles(files);
+  const refusals = files.flatMap((file) => {
+    if (file.state !== "refused" || file.removed) return [];
+    const { why, next } = describeFileRefusal(file.reason, language, file.details);
+    return [`${file.name}: ${why} ${next}`];
+  });
+  return (
+    <section aria-labelledby="minutes">
+      <h2 id="minutes">{messages.minutes}</h2>
+      {pages.length > 0 && (
+        <FileList>
+          {pages.map(({ id, name, size, pages: count, thumbnail }) => (
+            <FileRow
+              name={name}
+              href={`${path}?file=${id}`}
+              bytes={size}
+              pages={count ?? undefined}
+              thumbnail={thumbnail}
+            >
+              {uploadForm && (
+                <form method="post" action={path}>
+                  <CsrfField />
+                  <Button kind="secondary" name="remove" value={id}>
+                    {messages.remove}
+                    <span class="hidden"> – {name}</span>
+                  </Button>
+                </form>
+              )}
+            </FileRow>
+          ))}
+        </FileList>
+      )}
+      {uploadForm && (
+        <div class={refusals.length > 0 ? "field wrong" : "field"}>
+          <p class="hint">{messages.minutesLead}</p>
+          {refusals.map((text) => (
+            <p class="field-error">{text}</p>
+          ))}
+          <UploadForm
+            language={language}
+            name="minutes"
+            label={messages.minutes}
+            form={uploadForm}
+            submitLabel={messages.upload}
+            several={{
+              max: maxFilesPerDocument,
+              tooMany: describeFileRefusal("too-many-files", language).why,
+            }}
+          />
+        </div>
+      )}
+    </section>
+  );
+};
+
+const Actions = (props: MeetingPageProps) => {
+  const {
+    pageContext: { language },
+    meeting: { id, state, version },
+    mayConfirm,
+  } = props;
+  const messages = blocMeetingMessages[language];
+  const forms = meetingAnswerForms(language);
+  const step = (act: string) => ({
+    action: routes.meeting(id),
+    values: { act, seen: String(version) },
+  });
+  if (state === "draft") return <ConfirmStep {...step("send")} submitLabel={messages.send} />;
+  if (state === "confirming" && mayConfirm)
+    return <ConfirmStep {...step("confirm")} submitLabel={messages.finish} />;
+  if (state !== "waiting") return null;
+  return (
+    <>
+      {mayConfirm && (
+        <ConfirmStep {...step("confirm")} submitLabel={messages.confirm}>
+          <p>{messages.confirmLead}</p>
+          <FormFields form={props.confirmForm ?? forms.confirm.blank()} />
+        </ConfirmStep>
+      )}
+      <ConfirmStep
+        {...step("return")}
+        kind="secondary"
+        submitLabel={mayConfirm ? messages.sendBack : messages.withdraw}
+      >
+        <FormFields form={props.returnForm ?? forms.return.blank()} />
+      </ConfirmStep>
+    </>
+  );
+};

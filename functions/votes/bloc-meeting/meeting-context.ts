@@ -1,0 +1,66 @@
+import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { compareUnitNames } from "../../../schemas/values/name-order.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { listHolderIds } from "../../work/list-holder-ids.ts";
+import { remainingBlocPlaces } from "../schedule/places.rules.ts";
+import {
+  type WaitingListWithHistory,
+  loadWaitingListWithHistory,
+} from "../session/session-nominations.ts";
+import type { MeetingChoices } from "./bloc-meeting.rules.ts";
+
+export type BlocInSeason = { readonly season: Season; readonly bloc: Cluster };
+
+/** Loads a bloc and a province's season. The caller checks the viewer's seat in the bloc. */
+export async function loadBlocInSeason(
+  { registry }: Pick<Deps, "registry">,
+  seasonId: string,
+  clusterId: string,
+): Promise<BlocInSeason> {
+  const season = await registry.findSeason(seasonId);
+  const bloc = season && (await registry.findCluster(clusterId, season.year));
+  if (!season || bloc?.allianceId === undefined || season.allianceId === undefined)
+    throw new NotFound("The requested bloc or its season was not found");
+  return { season, bloc };
+}
+
+export async function loadMeetingChoices(
+  deps: Pick<Deps, "clock" | "nominations" | "sessions">,
+  { season, bloc }: BlocInSeason,
+): Promise<MeetingChoices & Pick<WaitingListWithHistory, "meetings" | "openings">> {
+  const waiting = await loadWaitingListWithHistory(deps, season, {
+    kind: "cluster",
+    cluster: bloc,
+  });
+  return {
+    season,
+    members: bloc.members.length,
+    nominees: waiting.nominations
+      .filter((one) => !isFrozen(one))
+      .map(({ id, visit, nominee, award }) => ({
+        nominationId: id,
+        visit,
+        name: nominee.name,
+        award,
+      }))
+      .toSorted((a, b) => compareUnitNames(a.name, b.name)),
+    places: remainingBlocPlaces(season, waiting),
+    today: toLocalDate(deps.clock.now()),
+    meetings: waiting.meetings,
+    openings: waiting.openings,
+  };
+}
+
+/** Whether the province has a reviewer who could confirm what these people wrote. */
+export async function hasOtherReviewer(
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  bloc: Cluster,
+  authorIds: readonly string[],
+): Promise<boolean> {
+  const ids = await listHolderIds(registry, overseerSeat(bloc), toLocalDate(clock.now()));
+  return ids.some((id) => !authorIds.includes(id));
+}

@@ -1,0 +1,80 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { type SignedInRequest, page } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { type Reply, htmlReply, seeOther } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { findOrganiserSeat } from "../session/session-body.rules.ts";
+import { blocMeetingForm, toMeetingInput, toMeetingResult } from "./bloc-meeting.rules.ts";
+import { hasOtherReviewer, loadBlocInSeason, loadMeetingChoices } from "./meeting-context.ts";
+import { RecordMeetingPage } from "./record-meeting.page.tsx";
+
+const dependencies = [
+  providers.clock,
+  providers.hasher,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+];
+
+/** Enters or corrects the draft of what a bloc decided in a meeting. A bloc has one draft at a time. */
+export function recordMeeting(
+  deps: DepsFrom<typeof dependencies>,
+  request: SignedInRequest,
+): Promise<Reply> {
+  const { pageContext, query, viewer } = request;
+  return retryOnConflict(async () => {
+    const { season, bloc } = await loadBlocInSeason(
+      deps,
+      query.get("season") ?? "",
+      query.get("cluster") ?? "",
+    );
+    if (!findOrganiserSeat(viewer, bloc) || season.allianceId !== bloc.allianceId)
+      throw new NotFound("The viewer does not run the requested bloc in that season");
+    const choices = await loadMeetingChoices(deps, { season, bloc });
+    const number = choices.meetings.filter(({ state }) => state === "confirmed").length;
+    const id = `m-${deps.hasher(`${season.id} ${bloc.id} ${number}`).slice(0, 16)}`;
+    const authorIds = [viewer.person.id];
+    const [draft, canBeConfirmed] = await Promise.all([
+      deps.sessions.findMeeting(id),
+      hasOtherReviewer(deps, bloc, authorIds),
+    ]);
+    if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
+    const props = { pageContext, season, bloc };
+    const obstacle = choices.nominees.length === 0 ? "empty" : canBeConfirmed ? undefined : "alone";
+    if (obstacle)
+      return htmlReply(
+        RecordMeetingPage({ ...props, obstacle }),
+        request.method === "GET" ? 200 : 409,
+      );
+    return serveForm(request, {
+      form: blocMeetingForm(pageContext.language, choices),
+      defaults: draft ? toMeetingInput(draft) : {},
+      render: (form) => RecordMeetingPage({ ...props, form }),
+      save: async (values) => {
+        const blank = {
+          id,
+          seasonId: season.id,
+          clusterId: bloc.id,
+          state: "draft",
+          version: 0,
+        } as const;
+        await deps.sessions.saveMeeting({
+          ...(draft ?? blank),
+          ...toMeetingResult(values, choices),
+          authorIds,
+        });
+        return routes.meeting(id);
+      },
+    });
+  });
+}
+
+export const handler = page({
+  name: "record-meeting",
+  for: audiences.blocMembers,
+  run: inject(dependencies, recordMeeting),
+});

@@ -1,0 +1,47 @@
+import { z } from "zod";
+import { AwardCodeSchema } from "../catalogue-codes.ts";
+import {
+  Id,
+  Instant,
+  LocalDate,
+  NonEmptyString,
+  NonNegativeInt,
+  PositiveInt,
+  Slug,
+} from "../primitives.ts";
+
+const ByPerson = z.object({ personId: Slug, name: NonEmptyString, at: Instant });
+
+/**
+ * The result that a bloc reached in a meeting instead of by ballot. It counts once a reviewer other
+ * than its sender confirms it. `confirming`: confirmed, but not yet on every nomination.
+ */
+export const BlocMeeting = z.object({
+  id: Id,
+  seasonId: Slug,
+  clusterId: Slug,
+  state: z.enum(["draft", "waiting", "confirming", "confirmed"]),
+  date: LocalDate,
+  /** How many of the bloc's members took part. */
+  present: PositiveInt,
+  members: PositiveInt,
+  /** The nominees that were considered. One without a rank is not proposed. */
+  entries: z.array(
+    z.object({
+      nominationId: Id,
+      visit: PositiveInt,
+      name: NonEmptyString,
+      award: AwardCodeSchema,
+      rank: PositiveInt.optional(),
+      runnerUp: z.literal(true).optional(),
+    }),
+  ),
+  /** Everyone who entered or sent the result. None of them may confirm it. */
+  authorIds: z.array(Slug),
+  sent: ByPerson.optional(),
+  /** The last time that it was sent back or withdrawn. */
+  returned: ByPerson.extend({ reason: NonEmptyString }).optional(),
+  confirmed: ByPerson.optional(),
+  version: NonNegativeInt,
+});
+export type BlocMeeting = z.infer<typeof BlocMeeting>;

@@ -1,0 +1,183 @@
+import { afterEach, expect, it } from "vitest";
+import { loadUploadDestination } from "../../../../functions/nominations/uploads/upload-destination.ts";
+import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
+import { answerMeeting } from "../../../../functions/votes/bloc-meeting/answer-meeting.ts";
+import { recordMeeting } from "../../../../functions/votes/bloc-meeting/record-meeting.ts";
+import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
+import { anAcceptedFile } from "../../../support/a-nomination.ts";
+import {
+  aBloc,
+  blocFixture,
+  type BlocFixture,
+  blocSeason,
+  range,
+} from "../../../support/bloc-fixture.ts";
+import { anId } from "../../../support/a-session.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+
+let deps: BlocFixture;
+let id = "";
+afterEach(() => deps.close());
+
+const files = {
+  createUploadForm: () => Promise.resolve({ url: "/store", fields: {}, maxBytes: 1 }),
+};
+
+async function start(options: Parameters<typeof blocFixture>[0] = {}) {
+  deps = await blocFixture({ blocs: [aBloc(1, range(1, 6)), aBloc(2, range(7, 12))], ...options });
+  for (const unit of range(1, 3)) await deps.nominate(unit);
+}
+
+async function record(who: string, ranks: readonly string[], more: Record<string, string> = {}) {
+  const fields = {
+    date: "08/10/2022",
+    present: "5",
+    ...Object.fromEntries(ranks.map((rank, index) => [`rank-${anId("n", index + 1)}`, rank])),
+    ...more,
+  };
+  const page = parsePage(
+    await recordMeeting(
+      deps,
+      deps.request(who, `/meetings/new?season=${blocSeason.id}&cluster=lm-kon-tum-khoi-1`, fields),
+    ),
+  );
+  id = page.location?.split("/").at(-1) ?? id;
+  return page;
+}
+
+const open = async (who: string, fields?: Record<string, string>) =>
+  parsePage(
+    await answerMeeting(
+      { ...deps, files: files as never },
+      deps.request(who, `/meetings/${id}`, fields, { id }),
+    ),
+  );
+
+const act = async (who: string, action: string, fields: Record<string, string> = {}) =>
+  open(who, {
+    act: action,
+    seen: String((await deps.sessions.findMeeting(id))?.version),
+    ...fields,
+  });
+
+const uploadMinutes = async () =>
+  (await loadUploadDestination(deps, id))?.addFile(anAcceptedFile(id, "minutes"));
+
+const blocTasks = async (who: string) =>
+  (await loadTasks(deps, deps.viewer(who))).rows
+    .map(({ kind }) => kind)
+    .filter((kind) => kind.startsWith("bloc"));
+
+it("counts a meeting's result once the reviewer confirms it, and tells the members", async () => {
+  await start();
+  expect([
+    await blocTasks("can-bo-1"),
+    await blocTasks("can-bo-2"),
+    await blocTasks("lan"),
+  ]).toEqual([["blocSession"], [], []]);
+  await record("can-bo-1", ["3", "1", "none"]);
+  expect((await act("can-bo-1", "send")).text).toContain("Cần gửi biên bản đã ký trước");
+  await uploadMinutes();
+  expect((await act("can-bo-1", "send")).status).toBe(303);
+
+  expect([await blocTasks("can-bo-1"), await blocTasks("lan"), await blocTasks("desk")]).toEqual([
+    [],
+    ["blocMeeting"],
+    [],
+  ]);
+  expect((await deps.findNomination(2)).blocResult).toBeUndefined();
+  expect((await deps.openVote("can-bo-1", [2])).status).toBe(422);
+  expect(await uploadMinutes()).toBeUndefined();
+  await expect(open("can-bo-2")).rejects.toThrow(NotFound);
+  await expect(act("can-bo-1", "confirm", { checked: "yes" })).rejects.toThrow(Forbidden);
+  expect((await act("lan", "confirm")).status).toBe(422);
+
+  for (let clicks = 0; clicks < 2; clicks += 1)
+    expect((await act("lan", "confirm", { checked: "yes" })).status).toBe(303);
+  expect((await deps.findNomination(1)).blocResult).toEqual({
+    rank: 3,
+    award: "MERIT_PROVINCE",
+    meetingId: id,
+  });
+  expect((await deps.findNomination(2)).blocResult).toEqual({
+    rank: 1,
+    award: "FLAG_PROVINCE",
+    meetingId: id,
+  });
+  expect((await deps.nominations.findStage(anId("n", 3), 1))?.answer?.outcome).toBe("not-chosen");
+  expect(
+    deps.mails
+      .filter(({ kind }) => kind === "result-told")
+      .map(({ to }) => to.personId)
+      .toSorted(),
+  ).toEqual(range(1, 6).map((n) => `can-bo-${n}`));
+  expect((await open("can-bo-5")).text).toContain("Đã xác nhận");
+  for (const who of ["can-bo-7", "binh"]) await expect(open(who), who).rejects.toThrow(NotFound);
+  expect((await act("lan", "return", { reason: "Muộn rồi" })).status).toBe(409);
+
+  await deps.nominate(4);
+  await deps.openVote("can-bo-1", [4]);
+  expect(await deps.sessions.find(deps.sessionId)).toMatchObject({ flagPlaces: 1, meritPlaces: 1 });
+});
+
+it("sends a wrong record back with its input and minutes, and confirms only what was seen", async () => {
+  await start();
+  await record("can-bo-1", ["1", "2", "3"]);
+  await uploadMinutes();
+  await act("can-bo-1", "send");
+  const seen = (await open("lan")).hidden("seen");
+  expect((await act("lan", "return")).status).toBe(422);
+  await act("lan", "return", { reason: "Biên bản ghi HTX mẫu 02 xếp thứ nhất." });
+
+  expect(deps.mails.at(-1)).toMatchObject({
+    to: { personId: "can-bo-1" },
+    text: expect.stringContaining("xếp thứ nhất"),
+  });
+  expect([await blocTasks("can-bo-1"), await blocTasks("lan")]).toEqual([["blocSession"], []]);
+  await record("can-bo-1", ["2", "1", "3"]);
+  expect((await act("can-bo-1", "send")).status).toBe(303);
+  expect((await open("lan", { act: "confirm", checked: "yes", seen })).status).toBe(409);
+  await act("lan", "confirm", { checked: "yes" });
+  expect((await deps.findNomination(2)).blocResult?.rank).toBe(1);
+});
+
+it("needs two people of an alliance that leads its bloc", async () => {
+  await start({
+    blocs: [aBloc(1, range(1, 6), { leader: "lm-kon-tum" })],
+    seats: [["officer", "lm-kon-tum", "van-phong"]],
+  });
+  expect(await record("lan", ["1", "2", "3"])).toMatchObject({
+    status: 409,
+    text: expect.stringContaining("cán bộ lập hồ sơ của Liên minh"),
+  });
+  await record("van-phong", ["1", "2", "3"]);
+  await uploadMinutes();
+  expect((await act("lan", "send")).status).toBe(422);
+  await act("van-phong", "send");
+  expect((await act("lan", "confirm", { checked: "yes" })).status).toBe(303);
+});
+
+it("lets only the other reviewer confirm what a reviewer recorded", async () => {
+  await start({ seats: [["reviewer", "lm-kon-tum", "pho"]] });
+  await record("lan", ["1", "2", "3"]);
+  await uploadMinutes();
+  await act("lan", "send");
+  expect([await blocTasks("lan"), await blocTasks("pho")]).toEqual([[], ["blocMeeting"]]);
+  await expect(act("lan", "confirm", { checked: "yes" })).rejects.toThrow(Forbidden);
+});
+
+it("refuses a wrong result at its field, and one that a ballot has overtaken", async () => {
+  await start();
+  for (const who of ["can-bo-2", "can-bo-7", "binh"])
+    await expect(record(who, ["1", "2", "3"]), who).rejects.toThrow(NotFound);
+  const twice = await record("can-bo-1", ["1", "1", "5"], { present: "3", date: "11/10/2022" });
+  expect(twice.status).toBe(422);
+  for (const field of ["date", "present", `rank-${anId("n", 2)}`, `rank-${anId("n", 3)}`])
+    expect(twice.links.map(({ href }) => href)).toContain(`#${field}`);
+  expect(twice.labelled("Số đơn vị dự họp")?.getAttribute("value")).toBe("3");
+
+  await record("can-bo-1", ["1", "2", "3"]);
+  await uploadMinutes();
+  await deps.openVote("can-bo-1", range(1, 3));
+  expect((await act("can-bo-1", "send")).text).toContain("đã thay đổi");
+});
