@@ -3,6 +3,7 @@ import { once } from "../platform/request-cache.ts";
 import { readSetting, readStoreProxyOrigin } from "../platform/setting.ts";
 import { createAtFirstCall, provide } from "../platform/inject.ts";
 import type { drawDecision as drawDecisionPdf } from "./pdf/draw-decision.ts";
+import { openBallotTable } from "./dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "./dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { dynamoChangeFeed } from "./dynamodb/dynamo-changes.ts";
 import { dynamoDecisions } from "./dynamodb/dynamo-decisions.ts";
@@ -76,6 +77,7 @@ import { writeWorkbook } from "./spreadsheets/write-workbook.ts";
  */
 
 const workTable = /* @__PURE__ */ once(() => dynamoWorkTable(readSetting("TABLE_NAME")));
+const ballotTable = /* @__PURE__ */ once(() => openBallotTable(readSetting("BALLOT_TABLE_NAME")));
 
 export const clock = /* @__PURE__ */ provide("clock", () => systemClock);
 /** Provides the cryptographically secure random generator. */
@@ -163,11 +165,11 @@ export const issueLink = /* @__PURE__ */ provide(
 /** Provides the voting session store. */
 export const sessions = /* @__PURE__ */ provide("sessions", () => dynamoSessions(workTable()));
 export const ballotBoxes = /* @__PURE__ */ provide("ballotBoxes", () =>
-  dynamoBallotBoxes(readSetting("BALLOT_TABLE_NAME"), readSetting("TABLE_NAME")),
+  dynamoBallotBoxes(ballotTable(), readSetting("TABLE_NAME")),
 );
 /** Provides the store of voters' deputies and successors. */
 export const seating = /* @__PURE__ */ provide("seating", () =>
-  dynamoSeating(readSetting("BALLOT_TABLE_NAME"), readSetting("TABLE_NAME")),
+  dynamoSeating(ballotTable(), readSetting("TABLE_NAME")),
 );
 /** Provides ballot encryption and the derivation of receipts. */
 export const ballotEncryptor = /* @__PURE__ */ provide("ballotEncryptor", () => ({
@@ -216,9 +218,7 @@ export const operation = /* @__PURE__ */ provide("operation", () =>
   dynamoOperation(workTable(), `${readSetting("INSTALLATION_ID")}/${readSetting("TABLE_NAME")}`),
 );
 /** Provides the time of the last check, which reveals a restored work table. */
-export const lastCheck = /* @__PURE__ */ provide("lastCheck", () =>
-  dynamoLastCheck(readSetting("BALLOT_TABLE_NAME")),
-);
+export const lastCheck = /* @__PURE__ */ provide("lastCheck", () => dynamoLastCheck(ballotTable()));
 /** Provides the check that the keys which a ballot needs can be used. */
 export const probeVotingKeys = /* @__PURE__ */ provide("probeVotingKeys", () =>
   kmsKeyProbe([readSetting("STAMP_KEY_ID"), readSetting("ACCESS_KEY_ID")]),

@@ -37,14 +37,16 @@ export const createAccess = (
     accessKeyId: `LOCAL${sign(`id ${name}`).slice(0, 15).toUpperCase()}`,
     secretAccessKey: sign(`secret ${name}`),
   });
-  const byKey = new Map(callers.map((caller) => [credentialsFor(caller.name).accessKeyId, caller]));
+  const byKey = new Map(
+    callers.map((caller) => {
+      const { accessKeyId, secretAccessKey } = credentialsFor(caller.name);
+      return [accessKeyId, { caller, secretAccessKey }];
+    }),
+  );
 
   return {
     credentialsFor,
-    findCaller: (accessKeyId) => byKey.get(accessKeyId),
-    findSecret: (accessKeyId) => {
-      const caller = byKey.get(accessKeyId);
-      return caller && credentialsFor(caller.name).secretAccessKey;
-    },
+    findCaller: (accessKeyId) => byKey.get(accessKeyId)?.caller,
+    findSecret: (accessKeyId) => byKey.get(accessKeyId)?.secretAccessKey,
   };
 };

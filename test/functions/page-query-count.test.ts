@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, it } from "vitest";
+import { afterAll, beforeAll, expect, it } from "vitest";
 import { inspectFile } from "../../functions/adapters/inspection/inspect-file.ts";
 import { buildMailItem } from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
@@ -34,6 +34,7 @@ import { filesInMemory } from "../support/officer-fixture.ts";
 import { aPageRequest, aBallotRequest, aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
 import { signedInAs } from "../support/sample-registry.ts";
+import { withRequestCache } from "../../functions/platform/request-cache.ts";
 import { realStores } from "../support/stored-fixture.ts";
 import { inProcessReadMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/read-budget.ts";
@@ -195,3 +196,12 @@ it("pages make the same number of database requests regardless of data volume", 
       "a nominee, for who votes": 6,
     },
   }));
+
+it.each([
+  ["a ballot", 5],
+  ["the last part of a report", 4],
+])("%s makes %i table requests in a warm function", async (name, count) => {
+  const load = () => withRequestCache(pageRequests(deps)[name]!);
+  await load();
+  expect((await meter.measure(load)).requests).toBe(count);
+});

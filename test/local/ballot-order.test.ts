@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { expect, it, onTestFinished } from "vitest";
+import { openBallotTable } from "../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { createAccess } from "../../infra/local/access.ts";
 import { pollUntil } from "../../infra/scenarios/demo/browser.ts";
@@ -31,7 +32,7 @@ const aDatabase = async () => {
 
 /** Casts distinct ballots in sequence and returns their ids in that order. */
 const castAll = async () => {
-  const boxes = dynamoBallotBoxes(table, localConfig.tables.work);
+  const boxes = dynamoBallotBoxes(openBallotTable(table), localConfig.tables.work);
   const closesAt = "2030-01-01T00:00:00.000Z";
   await boxes.open({ sessionId, round: 1, state: "open", closesAt, members: 12, cast: 0 });
   const ids: string[] = [];

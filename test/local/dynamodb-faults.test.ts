@@ -12,6 +12,7 @@ import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createAccess, operator } from "../../infra/local/access.ts";
 import { findProcessesWithArgs } from "../../infra/local/emulators/dynamodb/processes.ts";
@@ -34,17 +35,17 @@ const spawnHostIn = async (folder: string) => {
   return { host, ...(JSON.parse(String(line)) as { url: string; pid: number }) };
 };
 
-/** Resolves once this process has started the given number of HTTP requests. */
-const requestsSent = (total: number) =>
+/** Resolves once this process has received the given number of HTTP requests. */
+const requestsReceived = (total: number) =>
   new Promise<void>((resolve) => {
     let left = total;
     const count = () => {
       left -= 1;
       if (left > 0) return;
-      unsubscribe("http.client.request.start", count);
+      unsubscribe("http.server.request.start", count);
       resolve();
     };
-    subscribe("http.client.request.start", count);
+    subscribe("http.server.request.start", count);
   });
 
 let folder: string;
@@ -91,12 +92,12 @@ describe("the embedded DynamoDB under faults", () => {
     });
     await client.send(put("a"));
     process.kill(database.pid, "SIGSTOP");
-    // Each read makes two requests in this process: one by the SDK and one by the proxy to the
-    // database.
-    const passedOn = requestsSent(2 * 10);
+    const received = requestsReceived(10);
     const read = new ScanCommand({ TableName: "work" });
     const reads = Array.from({ length: 10 }, () => client.send(read));
-    await passedOn;
+    await received;
+    // The proxy passes them on to the stopped database.
+    await setTimeout(100);
     process.kill(database.pid, "SIGKILL");
     for (const { Items } of await Promise.all(reads)) expect(Items).toEqual([itemOf("a")]);
     client.destroy();

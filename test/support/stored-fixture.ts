@@ -1,4 +1,5 @@
 import { createHash, generateKeyPairSync, randomBytes } from "node:crypto";
+import { openBallotTable } from "../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { sendWebhook } from "../../functions/adapters/send-webhook.ts";
 import { dynamoChangeFeed } from "../../functions/adapters/dynamodb/dynamo-changes.ts";
@@ -161,7 +162,7 @@ export const storedFixture = async (
 /** Creates the real DynamoDB and KMS adapters, using the endpoints in the environment. */
 export const realStores = (clock: Clock) => {
   const table = dynamoWorkTable(localConfig.tables.work);
-  const { ballots } = localConfig.tables;
+  const ballots = openBallotTable(localConfig.tables.ballots);
   const access = {
     stamp: kmsRecordSigner(localConfig.keys.access),
     check: kmsRecordVerifierLoader(localConfig.keys.access),

@@ -90,12 +90,15 @@ const loadPartSpec = async (
   { method, form, query, pageContext }: SignedInRequest,
   { award, nominee, ownerId, seasonId }: Nomination,
 ): Promise<PartSpec> => {
-  const [season, owner] = await Promise.all([
-    registry.findSeason(seasonId),
-    registry.findOrganisation(ownerId),
-    // Prefetched for the check of citations.
-    withRecentReads(clock, registry.listLegalChanges),
-  ]);
+  // They only select the questions. Submitting reads them afresh.
+  const [season, owner] = await withRecentReads(clock, () =>
+    Promise.all([
+      registry.findSeason(seasonId),
+      registry.findOrganisation(ownerId),
+      // Prefetched for the check of citations.
+      registry.listLegalChanges(),
+    ]),
+  );
   if (!season || !owner)
     throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
   const outline = getReportOutline(award, nominee.kind, owner.kind);

@@ -16,7 +16,11 @@ type SeasonHost = AsyncDisposable & {
 type SeasonHostOptions = { readonly dataDir: string; readonly clockStart: string };
 
 /** The heap limits of `npm start`. */
-const heapOptions = ["--max-old-space-size=640", "--max-semi-space-size=32"];
+const heapOptions = [
+  "--max-old-space-size=640",
+  "--max-semi-space-size=32",
+  "--heap-growing-percent=200",
+];
 
 /**
  * Starts a season's host in a child process and waits until it is ready. Disposing the result stops

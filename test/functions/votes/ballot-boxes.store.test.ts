@@ -1,6 +1,7 @@
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { openBallotTable } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import type { BallotBoxStore } from "../../../functions/ports/ballots.ts";
 import { anId } from "../../support/a-session.ts";
@@ -15,7 +16,7 @@ let sessionCount = 0;
 
 beforeAll(async () => {
   stores = await startEmbeddedStores();
-  boxes = dynamoBallotBoxes(stores.ballotTableName, stores.tableName);
+  boxes = dynamoBallotBoxes(openBallotTable(stores.ballotTableName), stores.tableName);
 });
 afterAll(() => stores.close());
 

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { openBallotTable } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import type { BallotBoxStore } from "../../../functions/ports/ballots.ts";
 import { anId } from "../../support/a-session.ts";
@@ -39,7 +40,7 @@ const injectConflicts: DatabaseInterceptor = (send) => {
 
 beforeAll(async () => {
   stores = await startEmbeddedStores(injectConflicts);
-  boxes = dynamoBallotBoxes(stores.ballotTableName, stores.tableName);
+  boxes = dynamoBallotBoxes(openBallotTable(stores.ballotTableName), stores.tableName);
 });
 afterAll(() => stores.close());
 

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { openBallotTable } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { dynamoSeating } from "../../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { systemRandom } from "../../../functions/adapters/system.ts";
@@ -18,8 +19,8 @@ let seating: SeatingStore;
 
 beforeAll(async () => {
   stores = await startEmbeddedStores();
-  boxes = dynamoBallotBoxes(stores.ballotTableName, stores.tableName);
-  seating = dynamoSeating(stores.ballotTableName, stores.tableName);
+  boxes = dynamoBallotBoxes(openBallotTable(stores.ballotTableName), stores.tableName);
+  seating = dynamoSeating(openBallotTable(stores.ballotTableName), stores.tableName);
   await boxes.open({ ...roundKey, state: "open", closesAt, members: 12, cast: 0 });
 });
 afterAll(() => stores.close());

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { openBallotTable } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { dynamoSeating } from "../../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { systemRandom } from "../../../functions/adapters/system.ts";
@@ -17,8 +18,8 @@ let sessionCount = 0;
 
 beforeAll(async () => {
   stores = await startEmbeddedStores();
-  boxes = dynamoBallotBoxes(stores.ballotTableName, stores.tableName);
-  seating = dynamoSeating(stores.ballotTableName, stores.tableName);
+  boxes = dynamoBallotBoxes(openBallotTable(stores.ballotTableName), stores.tableName);
+  seating = dynamoSeating(openBallotTable(stores.ballotTableName), stores.tableName);
 });
 afterAll(() => stores.close());
 

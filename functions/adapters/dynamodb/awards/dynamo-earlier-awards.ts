@@ -8,6 +8,7 @@ import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
+import { listAwardHistory } from "./dynamo-past-awards.ts";
 
 const Owner = EarlierAward.pick({ organisationId: true });
 
@@ -25,10 +26,8 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
     const owner = await table.get(Owner, entryKeys.earlierAwardOwner(id));
     return owner && table.get(EarlierAward, entryKeys.earlierAward(owner.organisationId, id));
   },
-  listByOrganisation: (organisationId) => {
-    const { PK: partition, SK: prefix } = entryKeys.earlierAward(organisationId, "");
-    return table.queryAll(EarlierAward, { partition, prefix });
-  },
+  listByOrganisation: async (organisationId) =>
+    (await listAwardHistory(table, organisationId)).filter((row) => row.state !== undefined),
   listByState: (state, limit) =>
     table.queryAll(
       EarlierAward,

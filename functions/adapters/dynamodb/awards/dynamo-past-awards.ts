@@ -14,6 +14,15 @@ import { buildAwardKey, buildPastAwardWrite } from "../registry/registry-writes.
 /** A damaged entry must fail to parse, not pass for a past award, so those have no `state`. */
 const HistoryRow = z.union([EarlierAward, PastAward.extend({ state: z.never().optional() })]);
 
+/** Reads an organisation's past awards and entries. A request that needs both makes one query. */
+export function listAwardHistory(
+  table: WorkTable,
+  organisationId: string,
+): Promise<z.output<typeof HistoryRow>[]> {
+  const partition = keys.organisation(organisationId).PK;
+  return table.queryAll(HistoryRow, { partition, prefix: "AWARD" });
+}
+
 /** Awards per transaction. Each may also update one total. */
 const batchSize = 50;
 
@@ -39,8 +48,7 @@ export const createPastAwardMethods = (
 
   return {
     listPastAwards: async (organisationId) => {
-      const partition = keys.organisation(organisationId).PK;
-      const rows = await table.queryAll(HistoryRow, { partition, prefix: "AWARD" });
+      const rows = await listAwardHistory(table, organisationId);
       return rows.flatMap((row) => {
         if (row.state === undefined) return [row];
         return row.state === "confirmed" ? [toPastAward(row)] : [];

@@ -1,6 +1,8 @@
-import { paginateQuery, type DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
+import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
+import { paginateQuery, DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
 import type { Id } from "../../../../schemas/primitives.ts";
+import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
 import type { ItemKey } from "../keys.ts";
 import { createBatchReader, type ReadItem } from "../batch-reader.ts";
 
@@ -44,14 +46,11 @@ export type BallotTable = {
   readonly read: ReadItem;
 };
 
-export const openBallotTable = (
-  client: DynamoDBDocumentClient,
-  TableName: string,
-): BallotTable => ({
-  client,
-  TableName,
-  read: createBatchReader(client, TableName),
-});
+/** Stores that are given the same table read their items in one batch. */
+export function openBallotTable(TableName: string): BallotTable {
+  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()));
+  return { client, TableName, read: createBatchReader(client, TableName) };
+}
 
 /** Reads and parses one item of the ballot table, with strong consistency. */
 export const getBoxItem = async <Schema extends z.ZodType>(

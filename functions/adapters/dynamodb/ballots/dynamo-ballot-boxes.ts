@@ -1,11 +1,4 @@
-import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import {
-  DynamoDBDocumentClient,
-  PutCommand,
-  TransactWriteCommand,
-  UpdateCommand,
-} from "@aws-sdk/lib-dynamodb";
-import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
+import { PutCommand, TransactWriteCommand, UpdateCommand } from "@aws-sdk/lib-dynamodb";
 import { BallotBox, EncryptedBallot, VoterMarker } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Id } from "../../../../schemas/primitives.ts";
 import { NotFound, StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
@@ -13,7 +6,7 @@ import type { BallotBoxStore, CastOutcome } from "../../../ports/ballots.ts";
 import { callAws, mapAwsError } from "../../aws-errors.ts";
 import { createOpinionMethods } from "./ballot-opinions.ts";
 import {
-  openBallotTable,
+  type BallotTable,
   boxKeys,
   getBoxItem,
   queryBoxItems,
@@ -44,10 +37,8 @@ type BoxUpdate = {
  * timestamp or sequence number. Ballots are keyed by an id derived from the receipt, markers by
  * person, and nothing links the two.
  */
-export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotBoxStore => {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()));
-
-  const ballotTable = openBallotTable(client, TableName);
+export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): BallotBoxStore => {
+  const { client, TableName } = ballotTable;
 
   const find: BallotBoxStore["find"] = (sessionId, round) =>
     getBoxItem(ballotTable, BallotBox, boxKeys(sessionId, round).box);

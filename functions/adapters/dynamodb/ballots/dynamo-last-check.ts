@@ -1,18 +1,15 @@
-import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import { DynamoDBDocumentClient, UpdateCommand } from "@aws-sdk/lib-dynamodb";
+import { UpdateCommand } from "@aws-sdk/lib-dynamodb";
 import * as z from "zod";
 import { Instant } from "../../../../schemas/primitives.ts";
-import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
 import type { LastCheckStore } from "../../../ports/operation.ts";
 import { callAws } from "../../aws-errors.ts";
-import { getBoxItem, lastCheckKey, openBallotTable } from "./ballot-table.ts";
+import { getBoxItem, lastCheckKey, type BallotTable } from "./ballot-table.ts";
 
 const Row = z.object({ checkedAt: Instant });
 
 /** Stores the time of the last check in the ballot table, which has no point-in-time recovery. */
-export const dynamoLastCheck = (TableName: string): LastCheckStore => {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()));
-  const table = openBallotTable(client, TableName);
+export const dynamoLastCheck = (table: BallotTable): LastCheckStore => {
+  const { client, TableName } = table;
   return {
     load: async () => (await getBoxItem(table, Row, lastCheckKey))?.checkedAt,
     save: async (checkedAt) => {

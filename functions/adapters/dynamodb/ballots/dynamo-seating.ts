@@ -1,10 +1,4 @@
-import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import {
-  DynamoDBDocumentClient,
-  TransactWriteCommand,
-  type TransactWriteCommandInput,
-} from "@aws-sdk/lib-dynamodb";
-import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
+import { TransactWriteCommand, type TransactWriteCommandInput } from "@aws-sdk/lib-dynamodb";
 import { Mandate, Succession, type BallotBox } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
@@ -14,7 +8,7 @@ import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { SeatingStore, SeatingOutcome } from "../../../ports/ballots.ts";
 import { mapAwsError } from "../../aws-errors.ts";
 import {
-  openBallotTable,
+  type BallotTable,
   boxKeys,
   getBoxItem,
   queryBoxItems,
@@ -37,9 +31,8 @@ type TransactionStep = { readonly write: Write; readonly failureOutcome?: Seatin
  * transaction can check the seat's voter marker: of a concurrent ballot and change of voter, only
  * one succeeds.
  */
-export const dynamoSeating = (TableName: string, workTable: string): SeatingStore => {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()));
-  const ballotTable = openBallotTable(client, TableName);
+export const dynamoSeating = (ballotTable: BallotTable, workTable: string): SeatingStore => {
+  const { client, TableName } = ballotTable;
 
   /**
    * Runs the steps as one transaction. Returns the outcome of the first step whose condition

@@ -53,7 +53,9 @@ export function openConnection(port: number): Connection {
       pending = Promise.withResolvers();
       const target = `x-amz-target: DynamoDB_20120810.${operation}`;
       const length = `content-length: ${Buffer.byteLength(body)}`;
-      socket.ref().write(`POST / HTTP/1.1\r\n${fixedHeaders}\r\n${target}\r\n${length}\r\n\r\n${body}`);
+      socket
+        .ref()
+        .write(`POST / HTTP/1.1\r\n${fixedHeaders}\r\n${target}\r\n${length}\r\n\r\n${body}`);
       return pending.promise;
     },
     isOpenTo: (wanted) => wanted === port && socket.writable,
