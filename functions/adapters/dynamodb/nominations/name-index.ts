@@ -64,6 +64,9 @@ export function buildNameStartQuery(start: string) {
 
 const maxMiddleNames = 4;
 
+/** Most names have "Thị" or "Văn", so rows for them would slow every import and narrow no search. */
+const isTellingWord = (word: string): boolean => !["", "thi", "van"].includes(word);
+
 const getMiddleNamePartition = (word: string) => `PEOPLE-WITH#${word.slice(0, 200)}`;
 
 /**
@@ -73,18 +76,15 @@ const getMiddleNamePartition = (word: string) => `PEOPLE-WITH#${word.slice(0, 20
 export function buildMiddleNameWrites({ id, name }: NamedRecord) {
   const words = new Set(normalisePersonForSearch(name).split(" ").slice(1, -1));
   return [...words]
+    .filter(isTellingWord)
     .slice(0, maxMiddleNames)
     .map((word) => ({ put: { PK: getMiddleNamePartition(word), SK: id, id, name } }));
 }
 
-/** Most names have one of these, so any other word narrows a search more. */
-const commonMiddleNames = ["thi", "van"];
-
 /** Builds the query for people who have the search's last telling word in the middle of their name. */
 export function buildMiddleNameQuery(search: string) {
-  const words = normalisePersonForSearch(search).split(" ");
-  const word = words.findLast((one) => !commonMiddleNames.includes(one)) ?? words[0] ?? "";
-  return word === "" ? undefined : { partition: getMiddleNamePartition(word) };
+  const word = normalisePersonForSearch(search).split(" ").findLast(isTellingWord);
+  return word === undefined ? undefined : { partition: getMiddleNamePartition(word) };
 }
 
 export const matchesNameSuffix = (name: string, suffix: string): boolean =>

@@ -21,7 +21,7 @@ it.each([
   ["Bích Thu", ["hoa"]],
   ["Nguyễn Bích", ["hoa"]],
   ["Thu", ["khac", "hoa"]],
-  ["Văn", ["khac"]],
+  ["Văn Thu", ["khac"]],
   ["Xuân", []],
   ["Lê Bích", []],
 ])("finds officers by the middle of their present name: %s", async (search, ids) => {
