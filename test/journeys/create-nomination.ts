@@ -16,6 +16,7 @@ export type NominationOptions = {
   /** An individual's name. Each person can be nominated once. */
   readonly person?: string;
   readonly position?: string;
+  readonly merit?: string;
 };
 
 /** A nomination created through the officer's pages. */
@@ -34,9 +35,10 @@ const buildProposal = ({ nominee = "htx-nam-yang", person, ...options }: Nominat
     award,
     readSampleDossier(nominee, isNationalAward(award) ? award : "MERIT_CHAIR"),
   );
+  const { merit = proposal.merit } = options;
   return person === undefined
-    ? proposal
-    : { ...proposal, name: person, person: { name: person, position } };
+    ? { ...proposal, merit }
+    : { ...proposal, merit, name: person, person: { name: person, position } };
 };
 
 /** Creates a draft nomination with all its attachments. */

@@ -60,7 +60,11 @@ beforeAll(async () => {
   granted = await createProvincialNomination(host, { person: "Siu Một" });
   lowered = await createProvincialNomination(host, { person: "Siu Hai", award: "MERIT_PM" });
   refused = await createProvincialNomination(host, { person: "Siu Ba" });
-  commended = await createProvincialNomination(host, { person: "Siu Bốn", award: "COMMENDATION" });
+  commended = await createProvincialNomination(host, {
+    person: "Siu Bốn",
+    award: "COMMENDATION",
+    merit: "Dẫn đầu về liên kết",
+  });
   reviewer = await signedInBrowser(host.url, demoUsers.reviewerIn["Gia Lai"]);
   officer = await signedInBrowser(host.url, granted.officer);
 }, 300_000);
@@ -124,7 +128,7 @@ it("hides the submission, its bundle and the list form from another province", a
 });
 
 it("refuses a wrong answer at its field, and keeps what was typed", async () => {
-  const typed = { number: "614/QĐ-UBND", date: today, granted: granted.id };
+  const typed = { number: "614/QĐ-UBND", date: today, issuer: chairman, granted: granted.id };
   for (const [field, values] of [
     ["answer-file", {}],
     ["granted", { granted: commended.id }],
@@ -145,6 +149,7 @@ it("records several answers name by name, each once", async () => {
   const first = {
     number: "614/QĐ-UBND",
     date: today,
+    issuer: chairman,
     granted: [granted.id, lowered.id],
     [`award-${lowered.id}`]: "MERIT_PROVINCE",
   };
@@ -156,7 +161,7 @@ it("records several answers name by name, each once", async () => {
   expect(await statusOf(lowered)).toMatch(/Được tặng Bằng khen của Chủ tịch Ủy ban[^]*614\/QĐ/u);
   expect(await statusOf(refused)).toContain("Đã trình");
 
-  const second = { number: "0614/qd-ubnd", date: today, refused: refused.id };
+  const second = { number: "0614/qd-ubnd", date: today, issuer: chairman, refused: refused.id };
   const twice = await recordAnswer(reviewer, answered, second);
   expect(twice.html).toContain('href="#number"');
   const send = (values: object) =>
@@ -181,6 +186,10 @@ const confirmTogether = async (number: string) => {
 };
 
 it("lets only a second person confirm the awards of one answer, together", async () => {
+  // The province's only reviewer recorded them, so the hourly sweep asks the desk.
+  await host.advanceTime(3_600_000);
+  const desk = await signedInBrowser(host.url, demoUsers.desk);
+  expect((await desk.open("/")).text).toContain("Xác nhận khen thưởng trước đây");
   await confirmTogether("614/QĐ-UBND");
   expect((await listEntries()).map(({ state }) => state)).toEqual(["confirmed", "confirmed"]);
 });

@@ -102,13 +102,15 @@ const loadOverview = async (deps: PrepareDeps, request: SenderRequest) => {
   ]);
   const overviews = await Promise.all(
     alliances.map(async (alliance) => {
-      const [{ items, next }, submissions, ownSeasons] = await Promise.all([
+      const [{ items, next }, own, ownSeasons, ...inherited] = await Promise.all([
         loadUnsubmitted(deps, alliance.id, request),
         deps.submissions.listByAlliance(alliance.id),
         alliance.id === nationalAllianceId ? [] : deps.registry.listSeasons(alliance.id),
+        ...alliance.predecessors.map(deps.submissions.listByAlliance),
       ]);
+      const submissions = [...own, ...inherited.flat().filter(({ kind, issue }) => kind && issue)];
       const groups = [...nationalSeasons, ...ownSeasons].flatMap((season) =>
-        groupByKind(alliance, season, items, submissions),
+        groupByKind(alliance, season, items, own),
       );
       const listSeasons = ownSeasons.filter(({ awards }) => awards.includes("COMMENDATION"));
       return { submissions, next, groups, listSeasons: listSeasons.slice(0, maxListSeasons) };

@@ -1,5 +1,6 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { SubmissionAnswer } from "../../../schemas/submissions/submission-answer.ts";
+import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
@@ -13,6 +14,8 @@ type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "registry" | "submissi
 
 /** The seat log takes one change at a time for all provinces, so a request confirms only so many. */
 const maxConfirmedAtOnce = 50;
+/** Each confirmation reads its unit's whole history, and a request has 30 seconds. */
+const budgetSeconds = 10;
 
 /** Loads the granted outcomes of the answer that an entry was recorded with. */
 export async function loadGrantedTogether(
@@ -36,10 +39,12 @@ export async function confirmOthersOfAnswer(
     .flatMap(({ granted }) => granted?.earlierAwardId ?? [])
     .filter((id) => id !== entry.id);
   const others = await Promise.all(ids.map(deps.earlierAwards.find));
+  const startedAt = deps.clock.now();
   let confirmedCount = 0;
   for (const other of others) {
     if (other?.state !== "waiting") continue;
-    if (confirmedCount === maxConfirmedAtOnce) return false;
+    const isOutOfTime = secondsBetween(startedAt, deps.clock.now()) > budgetSeconds;
+    if (confirmedCount === maxConfirmedAtOnce || (confirmedCount > 0 && isOutOfTime)) return false;
     if (await confirmEntry(deps, viewer, other.id)) confirmedCount += 1;
   }
   return true;

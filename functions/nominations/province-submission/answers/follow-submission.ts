@@ -1,3 +1,4 @@
+import { isStateAward } from "../../../../schemas/catalogue/awards.ts";
 import type { DossierFile } from "../../../../schemas/files/dossier.ts";
 import {
   awaitsAnswer,
@@ -33,7 +34,7 @@ export async function followSubmission(
   { pageContext, method, query, form: posted }: SenderRequest,
   { submission, files, seat }: Settled,
 ): Promise<Reply> {
-  const { id, kind, addressee } = submission;
+  const { id, kind, addressee, entries } = submission;
   const path = pagePathname(pageContext);
   const [answers, parts] = await Promise.all([
     kind ? deps.submissions.listAnswers(id) : [],
@@ -51,9 +52,11 @@ export async function followSubmission(
   };
   const definition = () =>
     answerForm(pageContext.language, submission, toLocalDate(deps.clock.now()));
+  // The addressee may only pass a State award on.
+  const usualIssuer = entries.some(({ award }) => award && isStateAward(award)) ? "" : addressee;
   if (method === "GET")
     return show(
-      awaitsAnswer(submission) ? { form: definition().blank({ issuer: addressee }) } : undefined,
+      awaitsAnswer(submission) ? { form: definition().blank({ issuer: usualIssuer }) } : undefined,
     );
 
   for (const answer of answers) await applyAnswer(deps, submission, answer);

@@ -1,6 +1,7 @@
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import type { BundlePart } from "../../../../schemas/submissions/bundle-part.ts";
+import { awaitsAnswer } from "../../../../schemas/submissions/province-submission.ts";
 import type { SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
 import { formatDateTime, formatShortDate } from "../../../../schemas/values/dates.ts";
 import { FileList, FileRow } from "../../../platform/components/documents/file-list.tsx";
@@ -104,7 +105,7 @@ const StateNotice = ({ pageContext, submission, answers }: Props) => {
   return (
     <Notice kind="done" title={messages.doneTitle}>
       <p>
-        {addressee === undefined || answers.length > 0
+        {addressee === undefined || !awaitsAnswer(submission)
           ? messages.done(at)
           : answerMessages[language].sent(at, addressee)}
       </p>

@@ -78,7 +78,7 @@ const collectiveName = /^(?:htx|quy t|qtd|lien hiep|lien minh|to hop tac|tap the
 const notAName = /^\P{L}*$|^\d/u;
 
 function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): Nominee | Fault {
-  const nameColumn = name === "" && position === "" ? "unit" : "name";
+  const nameColumn = name === "" && unit !== "" && position === "" ? "unit" : "name";
   const [named, namedToo] = findUnits(nameColumn === "unit" ? unit : name);
   if (namedToo) return [nameColumn, "ambiguous-unit"];
   // An alliance does not commend itself.

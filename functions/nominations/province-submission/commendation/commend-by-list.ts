@@ -36,8 +36,15 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   const { alliance, season, existing } = await loadOwnSeason(deps, request);
   if (request.method === "GET" && query.has("template"))
     return xlsxReply(await deps.makeWorkbook(buildListTemplate()), listSheetText.fileName);
+  const messages = commendationMessages[language];
   const today = toLocalDate(deps.clock.now());
-  const definition = defineForm(language, headingFields(language, today, { kind: "decision" }));
+  const definition = defineForm(
+    language,
+    headingFields(language, today, { kind: "decision" }),
+    ({ date = today }) => ({
+      date: date < `${season.year}-01-01` && messages.dateTooEarly(season.year),
+    }),
+  );
   const draft = existing.find(
     ({ seasonId, state, listSource }) => seasonId === season.id && state === "drawn" && listSource,
   );
@@ -56,7 +63,6 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
     return htmlReply(CommendByListPage({ ...props, form, lines }));
   }
 
-  const messages = commendationMessages[language];
   const form = definition.parse(request.form);
   const typed = request.form.get("lines") ?? "";
   const table = await readList(deps, request);
@@ -78,8 +84,8 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   const { listed, faults } = checkListRows(rows, findUnits);
   if (faults.length > 0) return show({ lines, faults, linesError: messages.wrongLines });
   if (!form.values) return show({ lines });
-  // A row that the reader skipped or doubts could be someone's commendation.
-  if (notes.some(({ kind }) => kind !== "other-columns")) return show({ lines }, 200);
+  // A skipped row or column could hold someone's name or merit.
+  if (notes.length > 0) return show({ lines }, 200);
 
   const { signer, signsAs, ...head } = form.values;
   const result = await drawAndStore(deps, {

@@ -34,6 +34,7 @@ export const commendationMessages = defineMessages({
     wrongLines: "Danh sách có chỗ chưa đúng. Xin sửa ở đây, hoặc sửa tệp rồi tải lên lại",
     replaces: "Danh sách này thay cho danh sách chưa có bản ký của cùng đợt.",
     checkNotes: "Xin xem lưu ý ở trên và đối chiếu các dòng đã đọc được, rồi bấm soạn lần nữa.",
+    dateTooEarly: (year: number) => `Ngày của quyết định không được trước năm ${year} của đợt xét`,
     line: (number: number) => `Dòng ${number}`,
     unread: {
       "too-large": `Danh sách quá dài: tối đa 4 MB và ${maxSubmissionEntries} giấy khen. Chia thành nhiều quyết định`,
@@ -64,6 +65,7 @@ export const commendationMessages = defineMessages({
     wrongLines: "The list has errors. Correct them here, or correct the file and upload it again",
     replaces: "This replaces the season’s list that has no signed copy yet.",
     checkNotes: "Read the notes above and check the lines that were read, then draw again.",
+    dateTooEarly: (year) => `The decision must not be dated before ${year}, the season’s year`,
     line: (number) => `Line ${number}`,
     unread: {
       "too-large": `The list is too long: at most 4 MB and ${maxSubmissionEntries} commendations. Split it into several decisions`,

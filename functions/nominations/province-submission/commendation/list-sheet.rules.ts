@@ -29,7 +29,7 @@ export const mixedTable: TableSpec<ListColumn> = {
   columns,
   needed: ["name"],
   key: "name",
-  details: ["merit"],
+  details: ["unit", "position"],
   maxRows: maxSubmissionEntries,
   helpSheets: [listSheetText.guide],
   headings: {
@@ -63,6 +63,7 @@ export const mixedTable: TableSpec<ListColumn> = {
 export const collectivesTable: TableSpec<ListColumn> = {
   ...mixedTable,
   columns: ["name", "merit"],
+  details: ["merit"],
   headings: { ...mixedTable.headings, name: { title: heads.unit, aliases: unitHeadings } },
 };
 
@@ -92,7 +93,8 @@ export const parseListLines = (
     const [name = "", unit = "", position = "", ...rest] = parts;
     const at = () => nameLine(index + 1);
     const join = (texts: readonly string[]) => texts.filter(Boolean).join("; ");
-    return isUnit(name) && parts.length < 4 && !isUnit(unit)
+    const hasAllColumns = rest.length > 0 && (position === "" || line.includes("\t"));
+    return isUnit(name) && !hasAllColumns && !isUnit(unit)
       ? [{ name, unit: "", position: "", merit: join(parts.slice(1)), at }]
       : [{ name, unit, position, merit: join(rest), at }];
   });
@@ -100,11 +102,14 @@ export const parseListLines = (
 /** Writes rows as lines that `parseListLines` reads, so that an upload can be corrected in place. */
 export const formatListLines = (rows: readonly ListRow[]): string =>
   rows
-    .map(({ name, unit, position, merit: meritLine }) =>
-      [...[name, unit, position].map((part) => part.replaceAll(";", ",")), meritLine]
+    .map(({ name, unit, position, merit: meritLine }) => {
+      const parts = [name, unit, position].map((part) => part.replaceAll(";", ","));
+      // A collective's address stays in its column, where it is not read as the merit.
+      if (unit !== "" && position === "") return [...parts, meritLine].join("; ");
+      return [...(position === "" ? parts.slice(0, 1) : parts), meritLine]
         .join("; ")
-        .replace(/[; ]+$/u, ""),
-    )
+        .replace(/; $/u, "");
+    })
     .join("\n");
 
 export const buildListTemplate = (): Workbook => {

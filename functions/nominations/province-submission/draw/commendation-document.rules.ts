@@ -15,6 +15,7 @@ import {
   buildRow,
   formatIssuerName,
   type SubmissionFacts,
+  upperFirst,
 } from "./submission-document.rules.ts";
 
 /** Longer lists of awardees go into an appendix. */
@@ -45,12 +46,12 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   const merits = formatMerits({ award: "COMMENDATION", year: season.year }, season.kind);
   const hasOwnMerits = nominations.some(({ merit }) => merit !== undefined);
   const lines = nominations.map((listed) => ({ ...listed, ...buildRow(listed, facts) }));
+  const isAnnexed = lines.length > maxInlineAwardees;
   const rows = lines.map(({ name, unit, merit }) => ({
     name,
-    place: unit,
+    place: isAnnexed ? upperFirst(unit) : unit,
     ...(hasOwnMerits && { merit }),
   }));
-  const isAnnexed = rows.length > maxInlineAwardees;
   const grant = `Tặng Giấy khen của ${decidedBy} cho ${formatAwardeeCount(nominations)}${hasOwnMerits ? "" : ` ${merits}`}`;
   const firstArticle: Article = isAnnexed
     ? { paragraphs: [`${grant} (có danh sách kèm theo).`] }
@@ -97,7 +98,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
       },
       holders: lines.map(({ nominee, unit, merit }) => ({
         name: addressHolder(nominee.name, nominee),
-        about: unit,
+        about: upperFirst(unit),
         merit,
         rollNumber: blankRollNumber,
       })),

@@ -76,12 +76,15 @@ export function buildLetterhead({
   };
 }
 
+/** Such an award names no year. */
+const isForSeveralYears = (award: AwardCode): boolean =>
+  isStateAward(award) && award !== "FLAG_GOVERNMENT";
+
 /** The catalogue's provincial awards end in `tỉnh`, and a paper names the province. */
 const formatGrant = (award: AwardCode, { alliance, season, date }: SubmissionFacts): string => {
-  const isForSeveralYears = isStateAward(award) && award !== "FLAG_GOVERNMENT";
   return formatGrantPhrase(
     { award, year: season.year, day: date },
-    isForSeveralYears ? "ad-hoc" : season.kind,
+    isForSeveralYears(award) ? "ad-hoc" : season.kind,
   ).replace(/(?<=Ủy ban nhân dân )tỉnh/u, () => formatLocality(alliance));
 };
 
@@ -139,13 +142,15 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
         heading: `${second ? `${index + 1}. ` : ""}Đề nghị ${grant}`,
         rows: listed
           .toSorted((a, b) => compareNominees(a.nominee, b.nominee))
-          .map((nomination) => buildRow(nomination, facts)),
+          .map((nomination) => buildRow(nomination, facts))
+          .map((row) => ({ ...row, unit: upperFirst(row.unit) })),
       })),
     },
   };
 };
 
-const upperFirst = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
+export const upperFirst = (text: string): string =>
+  text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
 
 /** A nominee without a merit line gets the award's standard citation, as in the decision. */
 export const buildRow = (
@@ -160,7 +165,13 @@ export const buildRow = (
   ];
   return {
     name: nominee.name,
-    unit: upperFirst(parts.filter(Boolean).join(", ")),
-    merit: merit ?? normaliseMerit(formatMerits({ award, year: season.year }, season.kind)),
+    unit: parts.filter(Boolean).join(", "),
+    merit:
+      merit ??
+      normaliseMerit(
+        isForSeveralYears(award)
+          ? getAward(award).merits
+          : formatMerits({ award, year: season.year }, season.kind),
+      ),
   };
 };

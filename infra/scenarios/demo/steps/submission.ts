@@ -96,7 +96,10 @@ export const packBundle = async (
   return packBundle(reviewer, packed);
 };
 
-/** `granted` and `refused` hold nomination ids, and `award-{id}` another award than proposed. */
+/**
+ * `granted` and `refused` hold nomination ids, and `award-{id}` another award than proposed. A State
+ * award needs its `issuer`.
+ */
 type AnswerInput = Readonly<Record<string, string | readonly string[]>> &
   Readonly<Record<"date" | "number", string>>;
 

@@ -1,5 +1,6 @@
 import { jsx } from "hono/jsx";
 import { expect, it } from "vitest";
+import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier-view/dossier-parts.page.tsx";
 import { prepareSubmission } from "../../../../functions/nominations/province-submission/prepare-submission.ts";
 import { prepareForm } from "../../../../functions/nominations/province-submission/submission-forms.rules.ts";
@@ -46,6 +47,7 @@ it("draws nothing if a name from the registry would print with a box", async () 
   const deps = stubDeps({
     clock: { now: () => "2022-10-20T02:00:00.000Z" },
     hasher: (text: unknown) => String(text),
+    hasher: sha256Hex,
     registry: registryInMemory({ ...sampleRegistry, organisations }),
     nominations: { findMany: () => Promise.resolve([appraised]) },
     submissions: {

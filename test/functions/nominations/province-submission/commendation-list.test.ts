@@ -1,0 +1,118 @@
+import { afterAll, beforeAll, expect, it } from "vitest";
+import {
+  checkListRows,
+  createUnitFinder,
+} from "../../../../functions/nominations/province-submission/commendation/check-list.rules.ts";
+import {
+  formatListLines,
+  parseListLines,
+} from "../../../../functions/nominations/province-submission/commendation/list-sheet.rules.ts";
+import { buildCommendationDocuments } from "../../../../functions/nominations/province-submission/draw/commendation-document.rules.ts";
+import { Organisation } from "../../../../schemas/registry/registry.ts";
+import { describeDocumentData } from "../../../../schemas/rules/decisions/produced-document.rules.ts";
+import { aProvincialSeason } from "../../../support/a-provincial-season.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
+
+const units = [
+  { id: "sen", name: "HTX Hương Sen", registrationNumber: "0123456789", place: "xã An Lạc" },
+  { id: "hoa-1", name: "HTX Hòa Bình" },
+  { id: "hoa-2", name: "HTX Hoa Bính" },
+].map((unit) =>
+  Organisation.parse({ ...unit, kind: "cooperative", province: "Bình Sơn", from: "2010-01-01" }),
+);
+const findUnits = createUnitFinder(units);
+const parse = (text: string) => parseListLines(text, (name) => findUnits(name).length > 0, String);
+const check = (text: string) => checkListRows(parse(text), findUnits);
+const sen = { kind: "collective", name: "HTX Hương Sen", organisationId: "sen" };
+const an = { kind: "individual", name: "Lê An", position: "Giám đốc", organisationId: "sen" };
+
+it.each([
+  ["1. hợp tác xã hương sen", { nominee: sen }],
+  ["HTX Huong Sen; giảm chi phí; tăng lãi.", { nominee: sen, merit: "Giảm chi phí; tăng lãi" }],
+  [
+    "HTX Hương Sen; Giảm phí; tăng lãi; nộp thuế",
+    { nominee: sen, merit: "Giảm phí; tăng lãi; nộp thuế" },
+  ],
+  ["HTX Hương Sen; HTX Hương Sen; ; Tăng lãi", { nominee: sen, merit: "Tăng lãi" }],
+  ["HTX Hương Sen; xã An Lạc; ; ", { nominee: sen }],
+  ["- Lê An; 0123456789; Giám đốc", { nominee: an }],
+  ["2\tLê An\tHTX Hương Sen\tGiám đốc\tTốt; đều", { nominee: an, merit: "Tốt; đều" }],
+])("reads the line %j, also after writing it again", (line, expected) => {
+  const listed = [{ award: "COMMENDATION", ...expected }];
+  expect(check(line)).toEqual({ listed, faults: [] });
+  expect(check(formatListLines(parse(line))).listed).toEqual(listed);
+});
+
+it.each([
+  ["HTX Hương Sem; HTX Hương Sen; Thành viên", "unknown-unit"],
+  ["HTX Hoa Binh", "ambiguous-unit"],
+  ["Lê An", "no-unit"],
+  ["Lê An; HTX Hương Sen", "no-position"],
+  [`HTX Hương Sen; ${"a".repeat(201)}`, "long-merit"],
+  ["HTX Hương Sen; Dẫn đầu 🏆", "unprintable"],
+  ["Lê Bình; HTX Hương Sen; Kế toán", "repeated"],
+])("names the line and the fault of %j", (line, problem) => {
+  expect(check(`Lê Bình; HTX Hương Sen; Kế toán\n\n${line}`).faults).toMatchObject([
+    { cell: "3", problem },
+  ]);
+});
+
+it("tells two people of one name apart by their position", () => {
+  const { listed } = check("Lê An; HTX Hương Sen; Giám đốc\nLê An; HTX Hương Sen; Thủ kho");
+  expect(listed.map(({ nominee }) => nominee.namesake)).toEqual([undefined, "Thủ kho"]);
+});
+
+const { decision, certificates } = buildCommendationDocuments({
+  number: 1,
+  date: "2022-10-10",
+  signer: { name: "Trần Bình", signsAs: "own" },
+  alliance: { name: "Liên minh HTX tỉnh Bình Sơn", province: "Bình Sơn" },
+  season: aProvincialSeason(),
+  nominations: check("HTX Hương Sen").listed,
+  organisations: units,
+  earlier: [],
+});
+
+it("is not taken for the national decision of the same number when someone verifies the file", () => {
+  expect([decision, certificates].map(describeDocumentData)).toEqual([
+    { kind: "letter" },
+    { kind: "letter" },
+  ]);
+});
+
+it("writes a place within a sentence as the registry has it", () => {
+  expect(decision.articles[0]?.awardees).toEqual([{ name: sen.name, place: "xã An Lạc" }]);
+});
+
+let deps: SubmissionFixture;
+beforeAll(async () => {
+  deps = await submissionFixture();
+});
+afterAll(() => deps.close());
+
+const upload = (csv: string, date = "10/10/2022") =>
+  deps.request("lan", `?commend=${aProvincialSeason().id}`, {
+    fields: { number: "1", date, signer: "Trần Bình", signsAs: "own" },
+    file: Buffer.from(csv),
+  });
+
+it("reads a person without a merit line whose row begins like a signature block", async () => {
+  const csv = "Thành tích,Chức vụ,Đơn vị,Họ và tên\n,Kế toán,HTX Pô Kô,Y Hòa\n,,,HTX Pô Kô\n";
+  expect((await upload(csv)).status).toBe(303);
+  const [drawn] = await deps.submissions.listByAlliance("lm-kon-tum");
+  expect(drawn?.entries.map(({ name }) => name)).toEqual(["Y Hòa", "HTX Pô Kô"]);
+});
+
+it("shows what it read before drawing, if a column was not understood", async () => {
+  const reply = await upload("Người được khen,Đơn vị\nY Hòa,HTX Pô Kô\n");
+  expect([reply.status, String(reply.body)]).toEqual([
+    200,
+    expect.stringContaining("Người được khen"),
+  ]);
+});
+
+it("refuses a decision dated before the year of its awards", async () => {
+  const page = parsePage(await upload("Tên đơn vị\nHTX Pô Kô\n", "10/10/2012"));
+  expect([page.status, page.alerts.join()]).toEqual([422, expect.stringContaining("2022")]);
+});

@@ -1,0 +1,134 @@
+import { unzipSync } from "fflate";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { packBundle } from "../../../../functions/reports/bundle/pack-bundle.ts";
+import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { deskSeat } from "../../../../schemas/work/obligation.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
+import { anId } from "../../../support/a-session.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
+import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
+
+let deps: SubmissionFixture;
+beforeAll(async () => {
+  deps = await submissionFixture();
+});
+afterAll(() => deps.close());
+
+const addressee = "Chủ tịch Ủy ban nhân dân tỉnh Kon Tum";
+const send = (person: string, id: string) => deps.request(person, id, { fields: { how: "scan" } });
+const answerFields = (granted: string) => ({
+  fields: { number: "614/QĐ", date: "10/10/2022", issuer: "Cơ quan mẫu", granted },
+});
+const listKinds = async (person: string) =>
+  (await loadTasks(deps, signedInAs(person))).rows.map(({ kind }) => kind);
+const sendProposal = async (number: number, contents?: readonly Uint8Array[]) => {
+  const nomination = await deps.saveAtDispatch({ id: anId("n", number) }, contents);
+  const id = await deps.drawProposal("lan", nomination, { number: String(number), addressee });
+  await send("lan", id);
+  return { id, nomination };
+};
+
+it("lets the desk propose a State award, and lists the answer in its period", async () => {
+  const nomination = await deps.saveAtDispatch({
+    id: anId("n", 1),
+    award: "LABOUR_ORDER_3",
+    seasonId: "nam-2022",
+    allianceId: nationalAllianceId,
+    holder: deskSeat,
+  });
+  expect(await listKinds("desk")).toEqual(["dispatch"]);
+  expect(String((await deps.request("desk", "")).body)).toContain('value="Thủ tướng Chính phủ"');
+  const id = await deps.drawProposal("desk", nomination, { number: "1", addressee: "Thủ tướng" });
+  await expect(send("lan", id)).rejects.toMatchObject({ name: "NotFound" });
+  await send("desk", id);
+  expect((await deps.nominations.find(nomination.id))?.provinceSubmission?.number).toBe(
+    "01/TTr-LMHTXVN",
+  );
+  expect([await listKinds("desk"), await listKinds("lan")]).toEqual([["answer"], []]);
+  expect(String((await deps.request("desk", id)).body)).not.toContain('value="Thủ tướng"');
+  await deps.uploadScan(id, "evidence");
+  await deps.request("desk", id, answerFields(nomination.id));
+  expect(await listKinds("desk")).toEqual([]);
+  const listUntil = (until: string) =>
+    deps.submissions.listAnswersByDate(nationalAllianceId, "2022-07-01", until);
+  expect(await listUntil("2022-10-09")).toEqual([]);
+  expect(await listUntil("2022-10-10")).toMatchObject([
+    { outcomes: [{ granted: { award: "LABOUR_ORDER_3" } }] },
+  ]);
+});
+
+it("does not send a dossier that was put on hold after the drawing", async () => {
+  const before = await deps.saveAtDispatch({ id: anId("n", 2) });
+  const id = await deps.drawProposal("lan", before, { number: "2", addressee });
+  const after = { ...before, objected: deps.clock.now() };
+  await deps.nominations.save({ before, after, events: [] });
+  expect((await send("lan", id)).status).toBe(422);
+});
+
+it("finishes an interrupted recording, and enters the award once", async () => {
+  const { id, nomination } = await sendProposal(3);
+  await deps.uploadScan(id, "evidence");
+  vi.spyOn(deps.nominations, "save").mockRejectedValueOnce(new Error("interrupted"));
+  await expect(deps.request("lan", id, answerFields(nomination.id))).rejects.toThrow("interrupted");
+  expect(String((await deps.request("lan", id)).body)).toContain("Ghi tiếp");
+  await deps.request("lan", id, { fields: {} });
+  expect((await deps.nominations.find(nomination.id))?.grantorAnswer?.award).toBe("MERIT_PROVINCE");
+  const entries = await deps.earlierAwards.listByOrganisation(nomination.ownerId);
+  expect(entries.filter(({ award }) => award === "MERIT_PROVINCE")).toHaveLength(1);
+  const counted = await deps.registry.listPastAwards(nomination.ownerId);
+  expect(counted.map(({ award }) => award)).not.toContain("MERIT_PROVINCE");
+  expect(await deps.submissions.listSentForYear("lm-kon-tum", 2022)).toMatchObject([
+    { submission: { id }, answers: [{ state: "recorded" }] },
+  ]);
+  expect(await deps.submissions.listSentForYear("lm-kon-tum", 2021)).toEqual([]);
+});
+
+const pack = (id: string, part: number) =>
+  packBundle(deps, {
+    ...aPageRequest({ params: { id }, form: new URLSearchParams({ part: String(part) }) }),
+    seats: signedInAs("lan").seats,
+  });
+
+it("splits a bundle by size, with every file in exactly one part", async () => {
+  const { id } = await sendProposal(
+    4,
+    [1, 2, 3].map((fill) => Buffer.alloc(8 * 1024 * 1024, fill)),
+  );
+  for (const part of [1, 1, 2, 3]) await pack(id, part);
+  const parts = await deps.submissions.listBundleParts(id);
+  const folder = "ho-so/001-htx-po-ko";
+  expect(parts.map(({ key }) => Object.keys(unzipSync(deps.objects.get(key)!)))).toEqual([
+    [
+      "to-trinh-1.png",
+      ...["01", "02"].map((order) => `${folder}/${order}-tai-lieu-minh-chung.png`),
+    ],
+    [`${folder}/03-tai-lieu-minh-chung.png`],
+  ]);
+});
+
+it("packs no file that was altered in the store", async () => {
+  const { id, nomination } = await sendProposal(5, [Buffer.from("báo cáo")]);
+  const key = [...deps.objects.keys()].find((one) => one.includes(nomination.id))!;
+  deps.objects.set(key, Buffer.from("đã sửa"));
+  await expect(pack(id, 1)).rejects.toMatchObject({ name: "Altered" });
+});
+
+it("lets the successor of a merged alliance find and answer its proposal", async () => {
+  const { id, nomination } = await sendProposal(6);
+  const predecessor = sampleRegistry.organisations.find((one) => one.id === "lm-kon-tum")!;
+  const successor = { ...predecessor, id: "lm-moi", predecessors: [predecessor.id] };
+  await deps.importRegistryFile(
+    RegistryFile.parse({ organisations: [{ ...successor, province: "Tỉnh Mới" }] }),
+  );
+  const { person, seats } = signedInAs("binh");
+  const heir = {
+    person,
+    seats: [{ ...seats[0]!, role: "reviewer" as const, organisationId: successor.id }],
+  };
+  expect(String((await deps.request(heir, "")).body)).toContain(id);
+  await deps.uploadScan(id, "evidence");
+  await deps.request(heir, id, answerFields(nomination.id));
+  expect(await deps.submissions.listAnswers(id)).toHaveLength(1);
+});

@@ -1,0 +1,105 @@
+import { createHash } from "node:crypto";
+import { packFiles } from "../../../../functions/adapters/office/pack-zip.ts";
+import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { submitSignedIn } from "../../../../functions/nominations/province-submission/submit-signed-in.ts";
+import { hashDossier } from "../../../../functions/nominations/routing/submission.rules.ts";
+import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
+import type { Deps } from "../../../../functions/ports/deps.ts";
+import type { Slot } from "../../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { anAcceptedFile, stageRecordFor } from "../../../support/a-nomination.ts";
+import { aNominationAtDispatch, provincialRegistry } from "../../../support/a-provincial-season.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { filesInMemory } from "../../../support/officer-fixture.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
+
+export type SubmissionFixture = Awaited<ReturnType<typeof submissionFixture>>;
+
+type Posted = { readonly fields: Readonly<Record<string, string>>; readonly file?: Uint8Array };
+
+const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
+
+/** Serves the submission pages on the embedded table, with Kon Tum's own season and files in memory. */
+export async function submissionFixture() {
+  const objects = new Map<string, Uint8Array>();
+  const adapters: Pick<Deps, "drawSubmission" | "files" | "packFiles" | "readTable"> = {
+    files: {
+      ...filesInMemory(),
+      save: (ownerId, fileId, bytes) => {
+        const key = `dossiers/${ownerId}/${fileId}`;
+        objects.set(key, bytes);
+        return Promise.resolve({ key, versionId: "v1" });
+      },
+      download: (key) => Promise.resolve({ bytes: objects.get(key)!, name: "", declaredType: "" }),
+      computeHash: ({ key }) => Promise.resolve(sha256(objects.get(key)!)),
+    },
+    drawSubmission: async (content) =>
+      (await import("../../../../functions/adapters/pdf/draw-submission.ts")).drawSubmission(
+        content,
+      ),
+    packFiles: (entries) => Promise.resolve(packFiles(entries)),
+    readTable: readSpreadsheet,
+  };
+  const deps = Object.assign(await storedFixture(provincialRegistry), adapters);
+  const storeFile = (ownerId: string, slot: Slot, bytes: Uint8Array) => {
+    const file = anAcceptedFile(ownerId, slot, { sha256: sha256(bytes), type: "png" });
+    objects.set(file.key, bytes);
+    return file;
+  };
+  /** `address` is a submission's id, or the list's query string. */
+  const request = (person: string | Viewer, address: string, posted?: Posted) => {
+    const form = new URLSearchParams(posted?.fields);
+    const bytes = posted?.file;
+    return submitSignedIn(
+      deps,
+      aSignedInRequest(typeof person === "string" ? signedInAs(person) : person, {
+        method: posted ? "POST" : "GET",
+        path: "/submissions",
+        form,
+        ...(address.startsWith("t-")
+          ? { params: { id: address } }
+          : { query: new URLSearchParams(address) }),
+        ...(bytes && {
+          readUpload: () => Promise.resolve({ outcome: "read", bytes, fields: form }),
+        }),
+      }),
+    );
+  };
+  const uploadScan = async (id: string, slot: Slot) => {
+    const submission = (await deps.submissions.find(id))!;
+    await deps.submissions.save(submission, [storeFile(id, slot, Buffer.from(`${id} ${slot}`))]);
+  };
+  return Object.assign(deps, {
+    objects,
+    request,
+    uploadScan,
+    /** Stores a nomination that waits to be sent, with a dossier of the given files. */
+    saveAtDispatch: (overrides: Partial<Nomination>, contents: readonly Uint8Array[] = []) => {
+      const after = aNominationAtDispatch(overrides);
+      const files = contents.map((bytes) => storeFile(after.id, "evidence", bytes));
+      const content = {
+        nominationId: after.id,
+        number: 1,
+        nomineeName: after.nominee.name,
+        achievements: "",
+        earlierAwards: "",
+        fileIds: files.map(({ id }) => id),
+        submittedAt: after.since,
+      };
+      const dossier = { ...content, hash: hashDossier({ ...content, files }, deps.hasher) };
+      const stage = stageRecordFor(after, "review");
+      return deps.nominations.save({ after, stage, files, dossier, events: [] });
+    },
+    /** Draws a proposal of one nomination, uploads its signed copy, and returns its id. */
+    drawProposal: async (person: string, nomination: Nomination, fields: Posted["fields"]) => {
+      const { id, allianceId, seasonId } = nomination;
+      const heading = { date: "10/10/2022", signer: "Trần Bình", signsAs: "own", listed: id };
+      const query = `?alliance=${allianceId}&season=${seasonId}&kind=proposal`;
+      const { headers } = await request(person, query, { fields: { ...heading, ...fields } });
+      const submissionId = headers!["location"]!.split("/").at(-1)!;
+      await uploadScan(submissionId, "submission-letter");
+      return submissionId;
+    },
+  });
+}
