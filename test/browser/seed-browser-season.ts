@@ -89,6 +89,7 @@ const extraNominations = [
 export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeason> => {
   const { url } = season;
   await seedSeasonInProgress(createScenarioContext(url));
+  await openProvinceSeason(url);
   const nominees = Object.fromEntries(readDemoNominees().map(({ id, name }) => [id, name]));
   const named = (id: string) => nominees[id] ?? "";
   const nomination = (of: string, award: string, nominee: string) =>
@@ -312,3 +313,9 @@ const receiptMailedTo = async (url: string, address: string): Promise<string> =>
   const texts = (await fetchEmailsTo(url, address)).map(({ text }) => text);
   return texts.flatMap((text) => /\b[0-9A-Z]{16}\b/.exec(text) ?? [])[0] ?? "";
 };
+
+async function openProvinceSeason(url: string): Promise<void> {
+  const reviewer = await signedInBrowser(url, demoUsers.reviewerIn["Lâm Đồng"]);
+  const page = await reviewer.open("/province/seasons");
+  await reviewer.send(page, ({ fields }) => fields.has("awards"), { name: "Năm 2022" });
+}
