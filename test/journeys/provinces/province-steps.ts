@@ -45,7 +45,7 @@ type Nominee = {
   readonly officer?: string;
 };
 
-/** Takes a person's nomination through the officer's and the reviewer's pages, as far as `until`. */
+/** Takes a nomination through the officer's and the reviewer's pages, as far as `until`. */
 export async function nominate(
   host: SeasonHost,
   { name, award, season = giaLai.seasonId, officer = giaLai.officer }: Nominee,
@@ -56,11 +56,11 @@ export async function nominate(
     officer,
     season,
     award,
-    person: { name, position: "Giám đốc" },
+    ...(getAward(award).for.includes("individual") && { person: { name, position: "Giám đốc" } }),
     achievements: "Mở rộng vùng trồng tiêu hữu cơ.",
     merit: "Có sáng kiến tưới tiết kiệm",
     earlierAwards: "",
-    files: readSampleDossier("htx-nam-yang", "MERIT_CHAIR").filter(({ slot }) =>
+    files: readSampleDossier("htx-nam-yang", "FLAG_VCA").filter(({ slot }) =>
       getAward(award).required.includes(slot),
     ),
   };

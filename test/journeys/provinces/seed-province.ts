@@ -6,6 +6,7 @@ import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
 import type { SeasonHost } from "../season-host.ts";
 import { giaLai, nominate, submitAs } from "./province-steps.ts";
+import { seedBlocs } from "./seed-blocs.ts";
 import {
   drawSubmission,
   packBundle,
@@ -43,11 +44,12 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
     slot: "text",
     reason: "Thiếu số liệu",
   });
+  const { blocIds, candidate, sessionId, meetingId } = await seedBlocs(host, secret);
   const list = await uploadPeopleList(host);
   await host.settled();
 
   const items = await host.items("work");
-  const nominations = [draft, waiting, appraised, returned, proposed];
+  const nominations = [draft, waiting, appraised, returned, proposed, candidate];
   const partsOf = Object.fromEntries(
     nominations.map((id) => {
       const rows = items.filter(({ PK }) => PK === `NOMINATION#${id}`);
@@ -72,8 +74,10 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
       "{alliance}": [allianceId],
       "{organisation}": [allianceId],
       "{unit}": ["htx-nam-yang"],
-      "{cluster}": ["1"],
-      "sessions/{id}": ["1"],
+      "{cluster}": blocIds,
+ "{bloc}": blocIds,
+ "meetings/{id}": [meetingId],
+      "sessions/{id}": [sessionId],
       "submissions/{id}": [submission],
       "earlier-awards/{id}": [granted],
     },
@@ -89,10 +93,11 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
       { ...placed, award, id: "n-0000000000000001", who: "unit", unit: "htx-nam-yang" },
       { task: "reconsider", subject: appraised, listed: appraised, number: "9", signer: "A Lê" },
       { season: seasonId },
+      { season: seasonId, body: "cluster", cluster: blocIds[1]!, date: "03/10/2022", present: "3" },
       { ...placed, kind: "proposal", listed: appraised, number: "9", signer: "A Lê" },
       { commend: seasonId, lines: "HTX Nam Yang", number: "9", signer: "A Lê" },
     ],
-    ids: [...nominations, list, submission, granted, seasonId],
+    ids: [...nominations, list, submission, granted, seasonId, sessionId, meetingId, ...blocIds],
   };
 }
 
