@@ -3,6 +3,7 @@ import {
   normaliseUnitName,
   stripTitles,
 } from "../../../../schemas/values/normalise-text.ts";
+import type { TableWrite } from "../table-writes.ts";
 
 /**
  * The kinds of record that can be searched by name. Nominees are indexed only while their
@@ -80,6 +81,9 @@ export function buildMiddleNameWrites({ id, name }: NamedRecord) {
     .slice(0, maxMiddleNames)
     .map((word) => ({ put: { PK: getMiddleNamePartition(word), SK: id, id, name } }));
 }
+
+export const isMiddleNameWrite = (write: TableWrite): boolean =>
+  "put" in write && write.put.PK.startsWith(getMiddleNamePartition(""));
 
 /** Builds the query for people who have the search's last telling word in the middle of their name. */
 export function buildMiddleNameQuery(search: string) {

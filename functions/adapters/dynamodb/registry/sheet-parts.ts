@@ -12,6 +12,7 @@ import { keepFormerFacts } from "./edited-rows.ts";
 import { buildRegistryWrites, buildPersonWrites } from "./registry-writes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import { isMiddleNameWrite } from "../nominations/name-index.ts";
 
 /**
  * One transaction of a spreadsheet import: its pending changes, or a flag that they were written.
@@ -127,11 +128,14 @@ const applyPart = async (
     { organisations: rows.organisations },
     committedAt,
   );
+  const all = [...buildRegistryWrites({ ...rows, organisations }), ...buildOutboxWrites(mails, at)];
+  // An earlier release filled its parts without counting the rows of middle names. Those go first.
+  const early = all.length > maxWritesPerPart ? all.filter(isMiddleNameWrite) : [];
+  await mapInBatches(early, (write) => table.write([write]));
   try {
     await table.write([
       { put: { ...key, at, state: "written" }, when: { state: "waiting" } },
-      ...buildRegistryWrites({ ...rows, organisations }),
-      ...buildOutboxWrites(mails, at),
+      ...all.filter((write) => !early.includes(write)),
     ]);
   } catch (error) {
     // A concurrent caller already applied this part.
