@@ -17,6 +17,7 @@ import {
   type SessionFormError,
 } from "../schedule/session-form.rules.ts";
 import { describeMatter } from "./matter.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 /** The input for opening a session. `id` comes from the form and makes resubmission idempotent. */
 export type OpenSessionInput = {
@@ -63,7 +64,7 @@ export async function prepareSession(
 
   const deferredIds = new Set(listUnselected(input.form, waiting, now).map(({ id }) => id));
   const keptBack = list.eligible.filter(({ nominationId }) => deferredIds.has(nominationId));
-  const names = keptBack.map(({ name }) => name);
+  const names = keptBack.map(labelNominee);
   if (names.length > 0 && parsed.form.keptReason === "") {
     return {
       outcome: "refused",
@@ -94,7 +95,10 @@ export async function prepareSession(
     ...(keptBack.length > 0 && {
       keptBack: {
         reason: parsed.form.keptReason,
-        nominees: keptBack.map(({ nominationId, name }) => ({ nominationId, name })),
+        nominees: keptBack.map((one) => ({
+          nominationId: one.nominationId,
+          name: labelNominee(one),
+        })),
       },
     }),
     electorate: list.electorate.map((voter) => ({

@@ -127,6 +127,16 @@ describe("people of one name in one unit", () => {
       expect(parsePage(reply).text).toContain(`${name} (Thủ kho)`);
   });
 
+  it("have their positions among those kept back from a vote", async () => {
+    await submit(1, "Giám đốc");
+    await submit(2, "Thủ kho");
+    deps.setNow("2022-10-10T03:00:00.000Z");
+    await deps.open(1, { nominations: [anId("n", 1)], keptReason: "Chờ xác minh" }, "council");
+    expect((await deps.loadSession(1)).keptBack?.nominees).toMatchObject([
+      { name: `${name} (Thủ kho)` },
+    ]);
+  });
+
   it("have their positions on the ballot", async () => {
     await submit(1, "Giám đốc");
     await submit(2, "Thủ kho");
