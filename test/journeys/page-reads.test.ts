@@ -17,7 +17,11 @@ const storedNominations = { few: 1_000, many: 3_000 };
 const maxItems = 500;
 
 /** A download that holds a whole list, up to 2,000 rows. */
-const wholeLists = ["GET /desk/sheet.xlsx"];
+const wholeLists = [
+  // Ordered by name in memory. It holds only those who are published at the time.
+  "GET /nominees",
+  "GET /desk/sheet.xlsx",
+];
 
 /** Partitions that are read whole, because nominations that have been decided add nothing to them. */
 const wholePartitions = [
