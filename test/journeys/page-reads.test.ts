@@ -16,10 +16,10 @@ import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 const storedNominations = { few: 1_000, many: 3_000 };
 const maxItems = 500;
 
-/** A download that holds a whole list, up to 2,000 rows. */
 const wholeLists = [
   // Ordered by name in memory. It holds only those who are published at the time.
   "GET /nominees",
+  // A download of up to 2,000 rows.
   "GET /desk/sheet.xlsx",
 ];
 
