@@ -1,4 +1,5 @@
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type {
   ProvinceSubmission,
   SubmissionEntry,
@@ -9,6 +10,8 @@ import { hashDossier } from "../../nominations/routing/submission.rules.ts";
 import { Altered } from "../../platform/pure/errors.ts";
 import { fileNameForType, toFileSlug } from "../../platform/pure/file-name.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadBlocMinutes } from "../../votes/minutes/bloc-minutes.ts";
+import { drawSessionMinutes } from "../../votes/minutes/draw-session-minutes.ts";
 
 export type ContentDeps = Pick<
   Deps,
@@ -28,10 +31,13 @@ type BundleFile = { readonly name: string; readonly read: () => Promise<Uint8Arr
 export type BundleFolder = () => Promise<readonly BundleFile[]>;
 
 /** Lists a bundle's folders: the submission, the minutes of each vote, and each dossier. */
-export function listBundleFolders(
+export async function listBundleFolders(
   deps: ContentDeps,
-  { entries, issue }: ProvinceSubmission,
-): BundleFolder[] {
+  { entries, issue }: Pick<ProvinceSubmission, "entries" | "issue">,
+): Promise<BundleFolder[]> {
+  const found = await deps.nominations.findMany(entries.flatMap((one) => one.nominationId ?? []));
+  const byVote = Map.groupBy(found, (one) => one.blocResult?.meetingId ?? one.sessionId ?? "");
+  const votes = [...byVote].filter(([id]) => id !== "").toSorted(([a], [b]) => a.localeCompare(b));
   const papers = [
     ...(issue?.signed ?? []).map((file, index) => stored(deps, `to-trinh-${index + 1}`, file)),
     ...(issue?.minutes ?? []).map((file, index) =>
@@ -40,6 +46,11 @@ export function listBundleFolders(
   ];
   return [
     () => Promise.resolve(papers),
+    ...votes.map(
+      ([id, nominations]) =>
+        () =>
+          loadMinutes(deps, id, nominations),
+    ),
     ...entries.map((entry, index) => () => loadDossier(deps, entry, index)),
   ];
 }
@@ -57,6 +68,24 @@ const stored = ({ files }: ContentDeps, path: string, file: SubmissionFile): Bun
     return content.bytes;
   },
 });
+
+async function loadMinutes(deps: ContentDeps, id: string, nominations: readonly Nomination[]) {
+  const isBloc = nominations.some(({ blocResult }) => blocResult);
+  const minutes = isBloc ? await loadBlocMinutes(deps, nominations) : await drawCouncil(deps, id);
+  return minutes.map(({ name, bytes }) => ({
+    name: `bien-ban/${name}`,
+    read: () => Promise.resolve(bytes),
+  }));
+}
+
+async function drawCouncil(deps: ContentDeps, id: string) {
+  const session = await deps.sessions.find(id);
+  if (session?.state !== "announced") return [];
+  const facts = { leaderId: undefined, voted: new Set<string>(), mode: deps.mode };
+  return [
+    { name: `bien-ban-bo-phieu-${id}.pdf`, bytes: await drawSessionMinutes(deps, session, facts) },
+  ];
+}
 
 async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, index: number) {
   const { nominationId, dossierVersion, name } = entry;

@@ -55,7 +55,7 @@ export async function packBundle(
   const number = parts.length + 1;
   const start = number === 1 ? { folder: 0, file: 0 } : parts.at(-1)?.next;
   if (!start || request.form.get("part") !== String(number)) return back;
-  const { files, next } = await readPart(listBundleFolders(deps, submission), start);
+  const { files, next } = await readPart(await listBundleFolders(deps, submission), start);
   const bytes = await deps.packFiles(files);
   const fileId = `f-${deps.hasher(`${id} bundle ${number}`).slice(0, 16)}`;
   const stored = await deps.files.save(id, fileId, bytes, "application/zip");
