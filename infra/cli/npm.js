@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { basename } from "node:path";
 
 /**
@@ -14,7 +15,7 @@ export function runNpmQuietly(args, folder) {
   const { npm_execpath: npm = "", npm_node_execpath: node = process.execPath } = process.env;
   // Outside an npm script, only a shell finds `npm.cmd` on Windows. No argument needs quoting.
   const { status } =
-    basename(npm) === "npm-cli.js"
+    basename(npm) === "npm-cli.js" && existsSync(node)
       ? spawnSync(node, [npm, ...all], options)
       : spawnSync(["npm", ...all].join(" "), { ...options, shell: true });
   return status === 0;

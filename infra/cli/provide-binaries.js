@@ -1,4 +1,4 @@
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { findBinary, installPrefix, platformPackages, thisPlatform } from "../platform-packages.js";
 import { runNpmQuietly } from "./npm.js";
 
@@ -21,7 +21,8 @@ const thisMachine = {
  * @returns {string}
  */
 export function provideNode(workFolder, { platform, nodeVersion, nodePath } = thisMachine) {
-  if (isAtLeast(nodeVersion, oldestNode)) return nodePath;
+  // Earlier releases ran on a Node in node_modules, which the launcher's `npm ci` has just deleted.
+  if (isAtLeast(nodeVersion, oldestNode) && existsSync(nodePath)) return nodePath;
   const pinned = platformPackages(platform)?.node;
   const binary = pinned && findOrInstall(pinned, workFolder);
   if (binary !== undefined) return binary;
