@@ -14,7 +14,7 @@ import { recordMetric, reportFailure } from "../../platform/report-failure.ts";
 import { step } from "../../platform/step.ts";
 import { listOutages, mergeOutages } from "../../votes/schedule/downtime.rules.ts";
 import { extendForDowntime } from "../../votes/schedule/extend-for-downtime.ts";
-import { findSilence, silenceOf } from "../../votes/turnout/silence.rules.ts";
+import { findSilence, isTimeToWarn, silenceOf } from "../../votes/turnout/silence.rules.ts";
 import { warnOfSilence } from "../../votes/turnout/warn-of-silence.ts";
 
 const dependencies = [
@@ -153,6 +153,9 @@ const findSilentVotes = async (
   const now = deps.clock.now();
   const check = async (id: Id, before: SilentVote | undefined): Promise<SilentVote[]> => {
     if (before?.closed) return addSeconds(before.since, closedNoticeSeconds) > now ? [before] : [];
+    // The lists are most of a session's size, and this runs every few minutes for each open vote.
+    const head = await deps.sessions.findUncounted(id);
+    if (head?.state === "open" && !isTimeToWarn(head, now)) return [];
     const session = await deps.sessions.find(id);
     const box = session && (await deps.ballotBoxes.find(id, session.round));
     const silence = session && findSilence(session, box, now);

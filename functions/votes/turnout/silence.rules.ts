@@ -37,7 +37,10 @@ export const silenceOf = ({ closed, atRiskUntil }: SilentVote): Silence => {
 };
 
 /** From half time, or earlier if the second half holds too few working hours to act in. */
-function isTimeToWarn(session: Session, now: Instant): boolean {
+export function isTimeToWarn(
+  session: Omit<Session, "candidates" | "electorate">,
+  now: Instant,
+): boolean {
   const opensAt = roundOpensAt(session);
   // Measured against the planned length, so that an extension does not end the warning.
   if (now >= addSeconds(opensAt, session.secondsToAnswer / 2)) return true;

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoOperation } from "../../../../functions/adapters/dynamodb/dynamo-operation.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { deliverWebhooks } from "../../../../functions/api/hooks/call-hooks.ts";
@@ -125,6 +125,12 @@ describe("a vote that nobody answers", () => {
   const warning = "hầu như chưa ai bỏ phiếu";
   const warned = () => deps.mails.filter(({ kind }) => kind === "vote-silent");
 
+  it("is not loaded with its lists before it is time to warn", async () => {
+    const find = vi.spyOn(deps.sessions, "find");
+    await quietCheckAt(deps.clock.now());
+    expect(find).not.toHaveBeenCalled();
+  });
+
   it("is named to its chair and the desk at half time, and again when it closes", async () => {
     expect(await quietCheckAt("2022-10-13T01:00:00.000Z")).toMatchObject({ silentVotes: 0 });
     expect(await deskPage()).not.toContain(warning);
@@ -167,9 +173,10 @@ it("holds a table that another stack owns until it is declared live", async () =
   await dynamoOperation(dynamoWorkTable(localConfig.tables.work), "other").update((one) => one);
   expect(await watchOperation(deps, {})).toMatchObject({ sending: "held" });
   expect(await deskPage()).toContain("bản sao khôi phục");
-  // Reading a webhook would throw.
-  const withoutHooks = stubDeps({ operation: deps.operation });
-  expect(await deliverWebhooks(withoutHooks)).toEqual({ taken: 0, failing: 0 });
+  // Reading the webhook's changes would throw.
+  const hooks = { listActive: () => Promise.resolve([{ told: "" }]) };
+  const withoutChanges = stubDeps({ operation: deps.operation, clock: deps.clock, hooks });
+  expect(await deliverWebhooks(withoutChanges)).toEqual({ taken: 0, failing: 0 });
   expect(await watchOperation(deps, { sending: "live" })).toMatchObject({ sending: "live" });
   expect(await deskPage()).not.toContain("bản sao khôi phục");
 });
