@@ -6,6 +6,7 @@ import {
   isStateAward,
 } from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
+import { type StageName, getStageRule } from "../catalogue/stages.ts";
 import type { Nomination } from "../nominations/nomination.ts";
 import { type Seat, type Season } from "../registry/registry.ts";
 
@@ -48,3 +49,15 @@ export const isOfferedTo = (
   const isOwnSeason = (season.allianceId ?? nationalAllianceId) === allianceId;
   return isOwnSeason && !(id === allianceId && getAward(award).perCluster);
 };
+
+const blocVoteTitles = {
+  title: { vi: "Khối thi đua bình xét, suy tôn", en: "Bloc vote" },
+  shortTitle: { vi: "Khối bình xét", en: "Bloc vote" },
+};
+
+/** Returns a stage's titles on the route of an award. For a province's flag, a bloc votes. */
+export const getStageTitles = (
+  stage: StageName,
+  { award }: Pick<Placed, "award">,
+): typeof blocVoteTitles =>
+  stage === "cluster-vote" && !isNationalAward(award) ? blocVoteTitles : getStageRule(stage);

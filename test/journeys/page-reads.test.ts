@@ -34,9 +34,11 @@ const wholePartitions = [
 /** Routes for which the seeded season has no record. Seed one for a new route, if you can. */
 const withoutRecord = [
   "/assets/{name}",
-  "/chair/{link}",
+  "/blocs/{year}/{bloc}", "/chair/{link}",
   "/earlier-awards/{id}/files/{file}",
   "/facts/{link}/files/{file}",
+  "/meetings/new",
+  "/meetings/{id}",
   "/nominations/lists/{list}",
   "/nominations/lists/{list}/files",
   "/nominations/lists/{list}/files/{file}",

@@ -17,6 +17,7 @@ import { aSealPicture } from "../support/a-picture.ts";
 import { signAsProvince } from "../support/a-submission.ts";
 import { createProvincialNomination, loadProvincialSeason } from "../journeys/provincial-season.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
+import { playBlocMeeting } from "./bloc-case.ts";
 import { accepted, submit } from "./cases.ts";
 
 const { desk } = demoUsers;
@@ -96,6 +97,8 @@ export const paperworkCases: Readonly<Record<string, (host: SeasonHost) => Promi
     await submit(url, reviewer, entry, { action: "confirm" });
     accepted(await confirmer.open(`/units/${unit}/awards`));
   },
+
+  "set up a bloc and confirm its meeting": playBlocMeeting,
 
   "add a base salary to the legal register": async ({ url }) => {
     const browser = await signedInBrowser(url, desk);

@@ -1,7 +1,7 @@
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import {
   formatDueDate,
@@ -81,7 +81,7 @@ export const unfrozenOwnerEmail = (
       paragraph(
         nomination.state === "returned"
           ? messages.unfrozen.ownerReturned(due)
-          : messages.unfrozen.owner(getStageRule(stage).title.vi),
+          : messages.unfrozen.owner(getStageTitles(stage, nomination).title.vi),
       ),
       nominationFactsBlock(facts),
       nominationButton(facts, messages.unfrozen.button),

@@ -23,6 +23,7 @@ export async function moveBlocs(
       const facts = {
         name: `${bloc.name}, ${bloc.year}`,
         organisation: allianceId,
+        ownedBy: allianceId,
         reason: "Sáp nhập liên minh",
       };
       const scale = await registry.findScale(bloc.id, bloc.year, id);

@@ -1,10 +1,11 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
-import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
+import { type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, Season } from "../../../schemas/registry/registry.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { renderMailBody, type MailBlock } from "../../platform/mails/mail-body.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
@@ -53,7 +54,9 @@ export const nominationFactsBlock = (
     { label: "Đối tượng đề nghị", value: labelNominee(nomination.nominee) },
     { label: "Hình thức khen thưởng", value: awardName(nomination) },
     { label: "Đợt xét", value: season.name },
-    ...(stage ? [{ label: "Bước hiện tại", value: getStageRule(stage).title.vi }] : []),
+    ...(stage
+      ? [{ label: "Bước hiện tại", value: getStageTitles(stage, nomination).title.vi }]
+      : []),
     ...(nomination.due && nomination.state !== "closed"
       ? [{ label: "Hạn", value: formatDueDate(nomination) }]
       : []),

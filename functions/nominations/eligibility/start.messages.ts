@@ -60,7 +60,7 @@ export const startMessages = defineMessages({
     stateForm:
       "Nếu đã có báo cáo thành tích theo mẫu của Nhà nước, ông/bà tải tệp ấy lên thay cho bản hệ thống soạn.",
     meritOnly: "Không cần giấy tờ. Ở bước sau, ông/bà chỉ ghi một câu thành tích.",
-    scored: "Điểm thì ông/bà ghi ngay trên trang, theo thang của cụm.",
+    scored: "Điểm thì ông/bà ghi ngay trên trang, theo thang của cụm, khối.",
     papersHint:
       "Ông/bà chuẩn bị những giấy tờ sau. Chụp ảnh rõ bằng điện thoại cũng được, nộp dần từng tờ cũng được.",
     extraPapers: "Nếu có:",

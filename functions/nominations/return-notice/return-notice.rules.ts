@@ -1,6 +1,6 @@
 import { returnNoticeTemplates } from "../../../schemas/catalogue/documents/letter-templates.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
-import { revisionWorkingDays, getStageRule } from "../../../schemas/catalogue/stages.ts";
+import { revisionWorkingDays } from "../../../schemas/catalogue/stages.ts";
 import type { DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination, ReturnReason } from "../../../schemas/nominations/nomination.ts";
@@ -9,7 +9,7 @@ import type { Organisation, Season } from "../../../schemas/registry/registry.ts
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { formatOfficialDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { isProvincial, getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { formatGrantPhrase } from "../letters/grant.rules.ts";
 import { letterMessages } from "../letters/letter.messages.ts";
 
@@ -45,7 +45,11 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
   if (answer?.outcome !== "returned" || answeredAt === undefined) return undefined;
   const reviewStage = isProvincial(nomination) ? "province-review" : "appraisal";
   const issuingStage = stage === "dispatch" ? reviewStage : stage;
-  const form = returnNoticeTemplates[issuingStage];
+  const isBloc = stage === "cluster-vote" && isProvincial(nomination);
+  const form = {
+    ...returnNoticeTemplates[issuingStage],
+    ...(isBloc && { code: "TB-KTĐ", title: "KHỐI TRƯỞNG" }),
+  };
   const grant = formatGrantPhrase({ award: nomination.award, year: season.year }, season.kind);
   const due = toLocalDate(dueAfterWorkingDays(facts.revision.openedAt, revisionWorkingDays));
   const submittedOn = formatOfficialDate(toLocalDate(reviewedVersion.submittedAt));
@@ -69,7 +73,7 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
             submittedOn,
             grant,
             reviewedVersion.nomineeName,
-            getStageRule(issuingStage).title.vi,
+            getStageTitles(issuingStage, nomination).title.vi,
           ),
         ],
         table: { columns: [...messages.columns], rows: answer.reasons.map(reasonRow) },

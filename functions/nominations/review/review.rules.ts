@@ -1,6 +1,6 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { type Slot, slotNames, slots } from "../../../schemas/catalogue/documents/slots.ts";
-import { type StageName, getStageRule } from "../../../schemas/catalogue/stages.ts";
+import { type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
 import type {
   Nomination,
@@ -9,6 +9,7 @@ import type {
 } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { AwardedPoints } from "../../../schemas/nominations/scores.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { reviewMessages } from "../dossier-view/review.messages.ts";
 
 /** A reviewer's validated answer: approve, return or reject. */
@@ -80,12 +81,13 @@ export const toStageOutcome = (
  * Returns the title of the stage after `stage` on a nomination's route; undefined after the last.
  */
 export const nextStageTitle = (
-  { route }: Pick<Nomination, "route">,
+  nomination: Pick<Nomination, "award" | "route">,
   stage: StageName,
   language: Language,
 ): string | undefined => {
+  const { route } = nomination;
   const next = route[route.findIndex(({ name }) => name === stage) + 1];
-  return next && getStageRule(next.name).title[language];
+  return next && getStageTitles(next.name, nomination).title[language];
 };
 
 /** Returns the display name of a returnable part of a dossier. */

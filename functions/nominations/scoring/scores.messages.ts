@@ -8,8 +8,8 @@ const { totalPoints } = scoreRules;
 export const scoreMessages = defineMessages({
   vi: {
     title: "Tự chấm điểm",
-    task: "Chấm theo thang điểm của cụm; không cần nộp bảng chấm điểm riêng",
-    lead: "Ghi điểm đơn vị tự chấm cho từng tiêu chí. Một liên minh khác trong cụm sẽ kiểm tra chéo, rồi người thẩm định cho điểm.",
+    task: "Chấm theo thang điểm của cụm, khối; không cần nộp bảng chấm điểm riêng",
+    lead: "Ghi điểm đơn vị tự chấm cho từng tiêu chí. Một thành viên khác trong cụm, khối sẽ kiểm tra chéo, rồi người thẩm định cho điểm.",
     most: (points: number) => `Tối đa ${points} điểm`,
     unit: (unit: string) => `Đơn vị tính: ${unit}`,
     target: (target: string) => `Chỉ tiêu: ${target}`,
@@ -18,12 +18,12 @@ export const scoreMessages = defineMessages({
     reachedShort: "Kết quả",
     ownPoints: "Điểm tự chấm",
     columns: { self: "Tự chấm", checked: "Kiểm tra chéo", appraised: "Thẩm định" },
-    tableTitle: "Điểm theo thang của cụm",
+    tableTitle: "Điểm theo thang của cụm, khối",
     criterion: "Tiêu chí (điểm tối đa)",
     total: "Cộng",
     unchecked: (due: string) =>
-      `Chưa có kết quả kiểm tra chéo của liên minh được mời; hạn ${due}. Hồ sơ không phải chờ.`,
-    nobodyChecks: "Không có liên minh nào được mời kiểm tra chéo.",
+      `Chưa có kết quả kiểm tra chéo của đơn vị được mời; hạn ${due}. Hồ sơ không phải chờ.`,
+    nobodyChecks: "Không có đơn vị nào được mời kiểm tra chéo.",
     inAll: (self: number | string) => `Tự chấm ${self} điểm. Xem từng tiêu chí`,
     totals: (self: number | string, checked: number | string) =>
       `Cộng: tự chấm ${self}, kiểm tra chéo ${checked}.`,
@@ -42,7 +42,7 @@ export const scoreMessages = defineMessages({
     evidenceHint: "Ví dụ: Giấy đăng ký ngày 12/5/2022; đã gửi ảnh ở mục Tài liệu minh chứng.",
     save: "Lưu điểm",
     kept: "Những gì đã điền được giữ lại",
-    changed: "Thang điểm của cụm vừa được sửa",
+    changed: "Thang điểm của cụm, khối vừa được sửa",
     changedNext: "Những gì ông/bà vừa điền còn ở dưới. Xin xem lại theo thang mới rồi lưu.",
     points: (points: number) => `${points}/${totalPoints} điểm`,
     errors: {
@@ -54,8 +54,8 @@ export const scoreMessages = defineMessages({
   },
   en: {
     title: "Score yourselves",
-    task: "Scored on the cluster’s scale; you do not need your own score sheet",
-    lead: "Give your unit points for each criterion. Another alliance of the cluster checks them, then the appraiser gives the final points.",
+    task: "Scored on the scale of the cluster or bloc; you do not need your own score sheet",
+    lead: "Give your unit points for each criterion. Another member of the cluster or bloc checks them, then the appraiser gives the final points.",
     most: (points) => `At most ${points} points`,
     unit: (unit) => `Counted in: ${unit}`,
     target: (target) => `Target: ${target}`,
@@ -64,12 +64,12 @@ export const scoreMessages = defineMessages({
     reachedShort: "Reached",
     ownPoints: "Your own points",
     columns: { self: "By the unit", checked: "Checked", appraised: "Appraised" },
-    tableTitle: "Points on the cluster’s scale",
+    tableTitle: "Points on the scale of the cluster or bloc",
     criterion: "Criterion (maximum points)",
     total: "Total",
     unchecked: (due) =>
-      `The alliance that was asked has not checked the points (deadline: ${due}). The nomination does not wait for it.`,
-    nobodyChecks: "No other alliance was asked to check the points.",
+      `The member that was asked has not checked the points (deadline: ${due}). The nomination does not wait for it.`,
+    nobodyChecks: "No other member was asked to check the points.",
     inAll: (self) => `By the unit: ${self} points. See each criterion`,
     totals: (self, checked) => `Total: by the unit ${self}, checked ${checked}.`,
     reason: "Reason (the unit will read it)",
@@ -87,7 +87,7 @@ export const scoreMessages = defineMessages({
     evidenceHint: "For example: registration of 12/5/2022; a photograph is among the evidence.",
     save: "Save the points",
     kept: "What you have filled in was saved",
-    changed: "The scale of the cluster has just been changed",
+    changed: "The scale of the cluster or bloc has just been changed",
     changedNext: "What you typed is still below. Please check it against the new scale, then save.",
     points: (points) => `${points}/${totalPoints} points`,
     errors: {

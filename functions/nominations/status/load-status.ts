@@ -102,8 +102,20 @@ export async function loadStatusOf(
     holders: holders.map(({ person }) => person),
     events,
     mails: pastMails,
-    timeline: buildNominationTimeline(events, pastMails, names, language, isDesk),
-    history: buildNominationTimeline(events.filter(isHistory), [], names, language, isDesk),
+    timeline: buildNominationTimeline(
+      events,
+      pastMails,
+      { ...names, award: nomination.award },
+      language,
+      isDesk,
+    ),
+    history: buildNominationTimeline(
+      events.filter(isHistory),
+      [],
+      { ...names, award: nomination.award },
+      language,
+      isDesk,
+    ),
   };
 }
 

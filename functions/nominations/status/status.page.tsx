@@ -1,5 +1,4 @@
 import { missedSeasonMessages } from "./missed-season.messages.ts";
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { traceMessages } from "./trace.messages.ts";
 import { DueDate, TraceSection } from "./trace.page.tsx";
@@ -12,7 +11,7 @@ import {
   formatDecisionNumber,
 } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { awaitsDispatch } from "../../../schemas/rules/provincial.rules.ts";
+import { awaitsDispatch, getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { amendmentMessages, nominationMessages } from "../dossier/nomination.messages.ts";
 import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
 import { Fold } from "../../platform/components/fold.tsx";
@@ -80,7 +79,7 @@ const Returned = (view: NominationView) => {
           </p>
         )}
         {is.owner && stage && (
-          <p>{messages.returnedLead(getStageRule(stage.name).title[language])}</p>
+          <p>{messages.returnedLead(getStageTitles(stage.name, nomination).title[language])}</p>
         )}
         <p>
           <a href={routes.nominationReturnNoticePdf(nomination.id, nomination.visit)}>
@@ -104,7 +103,7 @@ const InStage = (view: NominationView) => {
       {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
       {hasNothingToDo && (
         <p class="muted">
-          {next && `${messages.next(getStageRule(next.name).title[language])} `}
+          {next && `${messages.next(getStageTitles(next.name, nomination).title[language])} `}
           {messages.ownerRestsNext}
         </p>
       )}

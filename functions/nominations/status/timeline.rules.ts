@@ -1,3 +1,4 @@
+import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { isSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { isStage, getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
@@ -5,6 +6,7 @@ import { FreezeKind, FreezeOutcome } from "../../../schemas/nominations/freeze.t
 import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { parseOfficeVerdict } from "../consultation/offices.rules.ts";
 import { officeMessages } from "../consultation/offices.messages.ts";
@@ -29,6 +31,8 @@ export type NominationTimelineEntry = {
 };
 
 type Names = {
+  /** Selects the titles of the stages. */
+  readonly award?: AwardCode;
   readonly people: readonly { readonly id: string; readonly name: string }[];
   readonly organisations: readonly { readonly id: string; readonly name: string }[];
 };
@@ -109,7 +113,7 @@ const actorName = ({ actor }: NominationEvent, names: Names, language: Language)
 
 const eventLines = (
   { kind, facts }: NominationEvent,
-  { organisations }: Names,
+  { organisations, award }: Names,
   language: Language,
 ): string[] => {
   const messages = timelineMessages[language];
@@ -122,7 +126,11 @@ const eventLines = (
       ? messages.file(slots[slot][language], name)
       : undefined,
     stage !== undefined && isStage(stage)
-      ? messages.stage(getStageRule(stage).title[language])
+      ? messages.stage(
+          (award === undefined ? getStageRule(stage) : getStageTitles(stage, { award })).title[
+            language
+          ],
+        )
       : undefined,
     organisationName === undefined ? undefined : messages.with(organisationName),
     due === undefined || Number.isNaN(Date.parse(due))

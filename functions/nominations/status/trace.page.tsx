@@ -1,5 +1,5 @@
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -34,7 +34,7 @@ export const TraceSection = (view: NominationView) => {
       value:
         nomination.state === "returned"
           ? messages.revision
-          : stage && getStageRule(stage.name).title[language],
+          : stage && getStageTitles(stage.name, nomination).title[language],
     },
     {
       label: messages.holder,

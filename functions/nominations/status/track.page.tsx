@@ -1,5 +1,5 @@
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { StageTrack, type TrackStage } from "../../platform/components/stage-track.tsx";
@@ -24,7 +24,7 @@ export const DossierTrack = (view: NominationView) => {
         title:
           step.stage === "prepare"
             ? nominationMessages[language].prepare
-            : getStageRule(step.stage).shortTitle[language],
+            : getStageTitles(step.stage, view.nomination).shortTitle[language],
         ...describeStep(view, step),
       }))}
     />

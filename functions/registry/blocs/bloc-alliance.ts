@@ -35,6 +35,7 @@ export function saveBlocs(
       facts: {
         name: `${clusters.map(({ name }) => name).join("; ")}, ${year}`,
         organisation: allianceId,
+        ownedBy: allianceId,
         ...(only && { members: only.dissolved ? "" : only.members.join(" "), leader: only.leader }),
       },
       precondition: assertUnchanged(blocs, () => registry.listClusters(year, allianceId)),

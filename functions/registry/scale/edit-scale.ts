@@ -70,7 +70,10 @@ export async function editScale(
     if (scale && !scale.used && canonicalJson(scale.criteria) === canonicalJson(criteria))
       return saved;
     const newScale = { clusterId: id, allianceId: cluster.allianceId, year, criteria };
-    const facts = { name: `${scaleSheetText.list}: ${cluster.name}, ${year}` };
+    const facts = {
+      name: `${scaleSheetText.list}: ${cluster.name}, ${year}`,
+      ...(cluster.allianceId !== undefined && { ownedBy: cluster.allianceId }),
+    };
     try {
       await registry.saveScale(newScale, { actor: actorFromSeat(seat), facts }, shownVersion);
     } catch (error) {

@@ -66,11 +66,7 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
           <LinkList items={listNextSteps(props)} />
         </section>
       )}
-      <p>
-        <a href={`${routes.blocs()}?alliance=${alliance.id}`}>
-          {blocMessages[pageContext.language].link}
-        </a>
-      </p>
+
       {hasCurrent ? (
         <Fold title={messages.openAnother} open={form.errors.length > 0}>
           {fields}
@@ -85,7 +81,7 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
   );
 };
 
-const listNextSteps = ({ pageContext, seasons }: ListProps) => {
+const listNextSteps = ({ pageContext, alliance, seasons }: ListProps) => {
   const messages = provinceSeasonMessages[pageContext.language];
   const commending = seasons.find(({ awards }) => awards.includes("COMMENDATION"));
   return [
@@ -98,6 +94,10 @@ const listNextSteps = ({ pageContext, seasons }: ListProps) => {
           },
         ]
       : []),
+    {
+      href: `${routes.blocs()}?alliance=${alliance.id}`,
+      title: blocMessages[pageContext.language].link,
+    },
     { href: routes.submissions(), title: messages.submissions },
   ];
 };

@@ -1,5 +1,9 @@
 import type { Mandate, Succession } from "../../../schemas/ballots/ballot-box.ts";
-import { absenceRules, type AbsenceRule } from "../../../schemas/catalogue/votes/absence-rules.ts";
+import {
+  absenceRules,
+  type AbsenceRule,
+  blocDeputyIs,
+} from "../../../schemas/catalogue/votes/absence-rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { SeatHandover } from "../../../schemas/votes/session-actions.ts";
@@ -204,11 +208,12 @@ export const findDeputyObstacle = (
  * day.
  */
 export const absenceRuleFor = ({
+  allianceId,
   body,
   opensAt,
-}: Pick<SessionSummary, "body" | "opensAt">): AbsenceRule => {
+}: Pick<SessionSummary, "allianceId" | "body" | "opensAt">): AbsenceRule => {
   const bodyRules = absenceRules.filter((rule) => rule.body === body);
   const rule = bodyRules.find((dated) => isInForce(dated, toLocalDate(opensAt))) ?? bodyRules.at(0);
   if (!rule) throw new Error(`No absence rule is defined for body ${body}`);
-  return rule;
+  return allianceId === undefined ? rule : { ...rule, deputyIs: blocDeputyIs };
 };

@@ -1,9 +1,9 @@
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { formatDateTime, formatLongDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -56,7 +56,7 @@ const describeProgress = (nomination: ListedNomination, now: Instant, language: 
   const place =
     state === "returned" || stage === undefined
       ? messages.returned
-      : messages.at(getStageRule(stage).title[language]);
+      : messages.at(getStageTitles(stage, nomination).title[language]);
   const deadline = nominationDeadline(nomination, now);
   return deadline ? `${place} ${describeDue(deadline.due, now, language)}` : place;
 };

@@ -55,3 +55,9 @@ export const absenceRules: readonly DatedAbsenceRule[] = [
     },
   },
 ];
+
+/** A bloc follows the clusters' rule, but its members are units. */
+export const blocDeputyIs: Bilingual = {
+  vi: "người được giao phụ trách trong cùng đơn vị với ông/bà",
+  en: "the person who acts for you in your own unit",
+};
