@@ -5,6 +5,10 @@ import type { SeatChangeContext } from "./seat-log.ts";
 /** Stores entered earlier awards. `Registry.listPastAwards` includes the confirmed ones. */
 export type EarlierAwardStore = {
   readonly find: (id: Id) => Promise<EarlierAward | undefined>;
+  /** Leaves out the entries that do not exist. */
+  readonly findMany: (
+    entries: readonly Pick<EarlierAward, "id" | "organisationId">[],
+  ) => Promise<EarlierAward[]>;
   readonly listByOrganisation: (organisationId: string) => Promise<EarlierAward[]>;
   /**
    * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that

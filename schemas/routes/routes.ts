@@ -100,6 +100,7 @@ export const routes = {
   registryRequest: defineRoute("/registry/requests/{organisation}"),
   registryRole: defineRoute("/registry/roles/{organisation}/{role}"),
   registryRoleEnd: defineRoute("/registry/roles/{organisation}/{role}/end"),
+  provinceReport: defineRoute("/province/report.docx"),
   provinceSeasons: defineRoute("/province/seasons"),
   provinceSeason: defineRoute("/province/seasons/{season}"),
   newSeason: defineRoute("/registry/seasons/new"),

@@ -99,6 +99,10 @@ const listNextSteps = ({ pageContext, alliance, seasons }: ListProps) => {
       title: blocMessages[pageContext.language].link,
     },
     { href: routes.submissions(), title: messages.submissions },
+    ...[...new Set(seasons.map(({ year }) => year))].map((year) => ({
+      href: `${routes.provinceReport()}?alliance=${alliance.id}&year=${year}`,
+      title: messages.report(year),
+    })),
   ];
 };
 

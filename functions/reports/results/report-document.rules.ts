@@ -1,5 +1,6 @@
-import type { WordDocument, WordParagraph } from "../../../schemas/documents/word-document.ts";
+import type { WordDocument } from "../../../schemas/documents/word-document.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
+import { heading, paragraph, placeholder, title } from "../word-parts.rules.ts";
 import { summariseLaterChanges } from "./later-changes-text.rules.ts";
 import { formatPeriodInVietnamese, nextPeriod } from "./period.rules.ts";
 import type { ResultsReport } from "./results.rules.ts";
@@ -36,12 +37,14 @@ export const buildResultsDocument = (results: ResultsReport, today: LocalDate): 
       heading("1. Kết quả tổ chức phong trào thi đua"),
       placeholder("kết quả từng phong trào"),
       heading("2. Kết quả công tác khen thưởng"),
-      ...[...formatResultsProse(results), ...summariseLaterChanges(results, "vi")].map(
-        (text): WordParagraph => ({ text, as: "text" }),
-      ),
-      placeholder(
-        "khen thưởng cấp Nhà nước: Huân chương, Cờ thi đua và Bằng khen của Thủ tướng Chính phủ",
-      ),
+      ...[...formatResultsProse(results), ...summariseLaterChanges(results, "vi")].map(paragraph),
+      ...(results.stateAwards.length > 0
+        ? []
+        : [
+            placeholder(
+              "khen thưởng cấp Nhà nước: Huân chương, Cờ thi đua và Bằng khen của Thủ tướng Chính phủ",
+            ),
+          ]),
       heading("III. Đánh giá chung"),
       placeholder("kết quả đạt được; tồn tại, hạn chế; nguyên nhân"),
       title("Phần II", `${tasks.toUpperCase()} ${next.toUpperCase()}`),
@@ -57,11 +60,3 @@ export const buildResultsDocument = (results: ResultsReport, today: LocalDate): 
     appendix: buildResultTables(results, "vi").filter(({ rows }) => rows.length > 0),
   };
 };
-
-const title = (...lines: readonly string[]): WordParagraph[] =>
-  lines.map((text) => ({ text, as: "title" }));
-const heading = (text: string): WordParagraph => ({ text, as: "heading" });
-const placeholder = (topic: string): WordParagraph => ({
-  text: `[Viết tiếp: ${topic}.]`,
-  as: "gap",
-});

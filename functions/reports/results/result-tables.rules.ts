@@ -12,6 +12,7 @@ import {
   totalGranted,
   type GrantCounts,
   sumSeasonGrants,
+  sumStateAwards,
   type ResultsReport,
 } from "./results.rules.ts";
 import { resultsMessages } from "./results.messages.ts";
@@ -85,6 +86,15 @@ export const buildResultTables = (results: ResultsReport, language: Language): W
         what === "text" ? lacking.text : slots[what][language],
         count,
       ]),
+    },
+    {
+      caption: messages.stateAwards,
+      columns: [byAward.award, ...countColumns],
+      rows: sumStateAwards(results).map((entry) => [
+        getAward(entry.award).name[language],
+        ...countCells(entry),
+      ]),
+      total: [messages.all, ...countCells(sumSeasonGrants(results.stateAwards))],
     },
     ...buildLaterChangeTables(results, language),
   ];

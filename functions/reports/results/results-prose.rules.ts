@@ -2,13 +2,14 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
+import { formatCount, formatRecipients } from "../word-parts.rules.ts";
 import { formatPeriodInVietnamese, lastDayOfPeriod } from "./period.rules.ts";
 import {
   totalGranted,
-  type GrantCounts,
   type GrantedAward,
   type GrantedSeason,
   sumSeasonGrants,
+  sumStateAwards,
   type ResultsReport,
   type StageResult,
 } from "./results.rules.ts";
@@ -24,11 +25,15 @@ export const formatResultsProse = (results: ResultsReport): string[] => {
   const isRunning = asOf < lastDayOfPeriod(period);
   const until = isRunning ? ` (tính đến ${formatOfficialDate(asOf)})` : "";
   const opening = `Trong ${formatPeriodInVietnamese(period)}${until}, Liên minh Hợp tác xã Việt Nam`;
-  const dossierSentences = [...formatReturns(results), ...formatProcessingTimes(stages)];
+  const closing = [
+    ...formatStateAwards(results),
+    ...formatReturns(results),
+    ...formatProcessingTimes(stages),
+  ];
   if (totalGranted(all) === 0) {
     return [
       `${opening} ${isRunning ? "chưa" : "không"} có quyết định khen thưởng nào.`,
-      ...dossierSentences,
+      ...closing,
     ];
   }
   const adHoc = sumSeasonGrants(seasons.filter(({ kind }) => kind === "ad-hoc"));
@@ -42,19 +47,9 @@ export const formatResultsProse = (results: ResultsReport): string[] => {
     totalGranted(adHoc) === 0
       ? "- Không có khen thưởng đột xuất."
       : `- Trong đó, khen thưởng đột xuất cho ${formatRecipients(adHoc)}.`,
-    ...dossierSentences,
+    ...closing,
   ];
 };
-
-/** Formats a count as official documents do: `04`, `419`, `1.250`. */
-const formatCount = (count: number): string => count.toLocaleString("vi-VN").padStart(2, "0");
-
-/** Formats counts as `62 tập thể và 88 cá nhân`, omitting a zero part. */
-const formatRecipients = ({ collectives, individuals }: GrantCounts): string =>
-  [
-    ...(collectives > 0 ? [`${formatCount(collectives)} tập thể`] : []),
-    ...(individuals > 0 ? [`${formatCount(individuals)} cá nhân`] : []),
-  ].join(" và ");
 
 const formatCooperativeShare = ({ all, cooperative }: ResultsReport): string => {
   if (cooperative === 0) return "chưa có khen thưởng nào cho các hợp tác xã";
@@ -92,6 +87,13 @@ const formatTitleHolders = (granted: GrantedAward): string =>
   granted.ofUnits && granted.individuals > 1
     ? `${formatCount(granted.individuals)} cán bộ, viên chức và người lao động`
     : formatRecipients(granted);
+
+const formatStateAwards = (results: ResultsReport): string[] => {
+  const clauses = sumStateAwards(results).map(
+    (granted) => `${getAward(granted.award).name.vi} cho ${formatRecipients(granted)}`,
+  );
+  return clauses.length === 0 ? [] : [`- Khen thưởng cấp Nhà nước: ${clauses.join("; ")}.`];
+};
 
 const formatReturns = ({ stages, lacking }: ResultsReport): string[] => {
   if (stages.length === 0) return [];

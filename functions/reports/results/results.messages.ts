@@ -39,6 +39,7 @@ export const resultsMessages = defineMessages({
     individuals: "Cá nhân",
     all: "Cộng",
     byAward: { title: "Theo danh hiệu, hình thức", award: "Danh hiệu, hình thức khen thưởng" },
+    stateAwards: "Khen thưởng cấp Nhà nước",
     bySeason: { title: "Theo đợt xét", season: "Đợt xét", kind: "Phương thức" },
     clusters: {
       title: "Theo cụm, khối thi đua",
@@ -96,6 +97,7 @@ export const resultsMessages = defineMessages({
     individuals: "Individuals",
     all: "All",
     byAward: { title: "By award", award: "Award" },
+    stateAwards: "State awards",
     bySeason: { title: "By season", season: "Season", kind: "Kind" },
     clusters: {
       title: "By cluster",

@@ -1,5 +1,6 @@
 import {
   type AwardCode,
+  awardCodes,
   nationalAwardCodes,
   isAwardCode,
 } from "../../../schemas/catalogue/awards.ts";
@@ -17,6 +18,7 @@ import {
 import type { GrantSum, StageSum } from "../../../schemas/report-sums.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 import { resolveAllianceLineages } from "../fairness/provinces.rules.ts";
+import { countRecipients, type OutsideGrant } from "../grants/outside-grant.rules.ts";
 import { findAwardCluster } from "./award-cluster.rules.ts";
 import { type LaterChange, listLaterChanges } from "./later-changes.rules.ts";
 import { lastDayOfPeriod, type ResultsPeriod } from "./period.rules.ts";
@@ -33,6 +35,7 @@ type ResultsData = {
   readonly dealtWith: readonly StageSum[];
   /** The decisions of the seasons in `granted`, amendments included. */
   readonly decisions: readonly DecisionReference[];
+  readonly stateAwards: readonly OutsideGrant[];
 };
 
 /** Numbers of awards granted to collectives and to individuals. */
@@ -84,6 +87,8 @@ export type ResultsReport = {
   readonly provinces: readonly GrantedPlace[];
   /** The entry without a name covers those offices and units, and provinces in no cluster. */
   readonly clusters: readonly GrantedPlace[];
+  /** Proposed by the Alliance and decided by the State. No other figure includes them. */
+  readonly stateAwards: readonly GrantedSeason[];
   readonly stages: readonly StageResult[];
   /**
    * What reviewers requested when returning dossiers, most frequent first. `text` is a free-text
@@ -113,6 +118,7 @@ export const buildResultsReport = (data: ResultsData): ResultsReport => {
       kinds.filter(({ kind }) => cooperativeKinds.includes(kind)).map(({ count }) => count),
     ),
     ...groupByPlace(data),
+    stateAwards: groupStateAwards(data),
     stages: summariseStages(dealtWith),
     lacking: ([...slotNames, "text"] as const)
       .map((what) => ({ what, count: sum(dealtWith.map((a) => a[what])) }))
@@ -125,14 +131,37 @@ export const buildResultsReport = (data: ResultsData): ResultsReport => {
 export const totalGranted = ({ collectives, individuals }: GrantCounts): number =>
   collectives + individuals;
 
-/** Adds up the awards granted in the given seasons. */
-export const sumSeasonGrants = (seasons: readonly GrantedSeason[]): GrantCounts => {
-  const awards = seasons.flatMap((season) => season.awards);
+/** Adds up the awards granted in the given seasons, or only one of them. */
+export const sumSeasonGrants = (
+  seasons: readonly GrantedSeason[],
+  only?: AwardCode,
+): GrantCounts => {
+  const awards = seasons
+    .flatMap((season) => season.awards)
+    .filter(({ award }) => only === undefined || award === only);
   return {
     collectives: sum(awards.map(({ collectives }) => collectives)),
     individuals: sum(awards.map(({ individuals }) => individuals)),
   };
 };
+
+/** Adds up the State awards of all seasons, in catalogue order. */
+export const sumStateAwards = ({ stateAwards }: ResultsReport): ResultsReport["awards"] =>
+  awardCodes.map((award) => ({ award, ...sumSeasonGrants(stateAwards, award) })).filter(hasGrants);
+
+const groupStateAwards = ({ seasons, stateAwards }: ResultsData): GrantedSeason[] =>
+  seasons.flatMap(({ id, name, kind }) => {
+    const byAward = Map.groupBy(
+      stateAwards.filter(({ seasonId }) => seasonId === id),
+      ({ award }) => award,
+    );
+    const awards = [...byAward].map(([award, grants]) => ({
+      award,
+      ...countRecipients(grants),
+      ofUnits: true,
+    }));
+    return awards.length === 0 ? [] : { name, kind, awards };
+  });
 
 const cooperativeKinds: readonly OrganisationKind[] = [
   "cooperative",

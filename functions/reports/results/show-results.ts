@@ -8,7 +8,9 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { htmlReply, xlsxReply, docxReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { selectableYears } from "../fairness/period.rules.ts";
+import { loadStateAwards } from "../grants/load-grants.ts";
 import {
+  firstDayOfPeriod,
   lastDayOfPeriod,
   type ResultsPeriod,
   parseResultsPeriod,
@@ -24,10 +26,12 @@ type ResultsRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "query" |
 const dependencies = [
   providers.clock,
   providers.decisions,
+  providers.earlierAwards,
   providers.makeDocument,
   providers.makeWorkbook,
   providers.registry,
   providers.reportSums,
+  providers.submissions,
 ];
 
 /**
@@ -64,20 +68,20 @@ export async function showResults(
 
 /** Loads a period's pre-aggregated totals and computes its results report. */
 export async function loadResultsReport(
-  {
-    clock,
-    decisions,
-    registry,
-    reportSums,
-  }: Pick<Deps, "clock" | "decisions" | "registry" | "reportSums">,
+  deps: Pick<
+    Deps,
+    "clock" | "decisions" | "earlierAwards" | "registry" | "reportSums" | "submissions"
+  >,
   period: ResultsPeriod,
 ): Promise<ResultsReport> {
-  const [alliances, clusters, seasons, granted, dealtWith] = await Promise.all([
+  const { clock, decisions, registry, reportSums } = deps;
+  const [alliances, clusters, seasons, granted, dealtWith, stateAwards] = await Promise.all([
     registry.listAlliances(),
     registry.listClusters(period.year),
     registry.listSeasons(),
     reportSums.listGrantSums(periodKeyPrefix(period)),
     reportSums.listStageSums(periodKeyPrefix(period)),
+    loadStateAwards(deps, firstDayOfPeriod(period), lastDayOfPeriod(period)),
   ]);
   const today = toLocalDate(clock.now());
   const hasEnded = today > lastDayOfPeriod(period);
@@ -92,6 +96,7 @@ export async function loadResultsReport(
     granted,
     dealtWith,
     decisions: summaries,
+    stateAwards,
   });
 }
 

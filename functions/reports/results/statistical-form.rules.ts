@@ -3,7 +3,9 @@ import {
   stateAwardColumns,
   stateAwardLines,
   statisticalColumns,
+  type StatisticalColumn,
   type StatisticalCount,
+  type StatisticalLine,
   getStatisticalForms,
   statisticalLines,
   statisticalTitle,
@@ -11,7 +13,12 @@ import {
 import type { Sheet } from "../../../schemas/documents/workbook.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry/registry.ts";
-import { totalGranted, type GrantedAward, type ResultsReport } from "./results.rules.ts";
+import {
+  totalGranted,
+  type GrantedAward,
+  type GrantedSeason,
+  type ResultsReport,
+} from "./results.rules.ts";
 import { formatPeriodInVietnamese } from "./period.rules.ts";
 
 /**
@@ -20,7 +27,7 @@ import { formatPeriodInVietnamese } from "./period.rules.ts";
  * introduced.
  */
 export const buildStatisticalSheets = (
-  { asOf, period, seasons }: ResultsReport,
+  { asOf, period, seasons, stateAwards }: ResultsReport,
   campaigns: readonly Campaign[],
 ): Sheet[] => {
   const forms = getStatisticalForms(asOf);
@@ -33,12 +40,6 @@ export const buildStatisticalSheets = (
       "Ô trống là số liệu mà hệ thống không ghi; đơn vị báo cáo điền thêm.",
     ],
   });
-  const countOf = (counts: StatisticalCount, awards: readonly string[]): number => {
-    const matching = seasons
-      .filter(({ kind }) => !isSeasonKind(counts) || kind === counts)
-      .flatMap((season) => season.awards.filter(({ award }) => awards.includes(award)));
-    return matching.reduce((sum, entry) => sum + selectCount(entry, counts), 0);
-  };
   const activeCampaigns = campaigns.filter(
     ({ from, until }) =>
       from <= `${period.year}-12-31` && (until === undefined || until >= `${period.year}-01-01`),
@@ -57,26 +58,40 @@ export const buildStatisticalSheets = (
     },
     {
       ...sheet(forms.codes.state, "Số lượng khen thưởng cấp Nhà nước"),
-      columns: ["", "Mã số", "Đơn vị tính", "Tổng số", ...stateAwardColumns],
-      rows: stateAwardLines.map(({ title, code, unit }) => [title, code, unit]),
+      ...fillAwardForm(stateAwardLines, stateAwardColumns, stateAwards),
     },
     {
       ...sheet(forms.codes.awards, statisticalTitle),
-      columns: ["", "Mã số", "Đơn vị tính", "Tổng số", ...statisticalColumns.map(titleOf)],
-      rows: statisticalLines.map(({ title, code, unit, counts }) => {
-        if (counts === "unknown") return [title, code, unit];
-        const columnCounts = statisticalColumns.map(({ awards }) => countOf(counts, awards));
-        return [
-          title,
-          code,
-          unit,
-          columnCounts.reduce((sum, count) => sum + count, 0),
-          ...columnCounts,
-        ];
-      }),
+      ...fillAwardForm(statisticalLines, statisticalColumns, seasons),
     },
   ];
 };
+
+function fillAwardForm(
+  lines: readonly StatisticalLine[],
+  columns: readonly StatisticalColumn[],
+  seasons: readonly GrantedSeason[],
+): Pick<Sheet, "columns" | "rows"> {
+  const countOf = (counts: StatisticalCount, awards: readonly string[]): number =>
+    seasons
+      .filter(({ kind }) => !isSeasonKind(counts) || kind === counts)
+      .flatMap((season) => season.awards.filter(({ award }) => awards.includes(award)))
+      .reduce((sum, entry) => sum + selectCount(entry, counts), 0);
+  return {
+    columns: ["", "Mã số", "Đơn vị tính", "Tổng số", ...columns.map(({ title }) => title)],
+    rows: lines.map(({ title, code, unit, counts }) => {
+      if (counts === "unknown") return [title, code, unit];
+      const total = countOf(
+        counts,
+        columns.flatMap(({ awards }) => awards),
+      );
+      const cells = columns.map(({ awards }) =>
+        awards.length > 0 ? countOf(counts, awards) : null,
+      );
+      return [title, code, unit, total, ...cells];
+    }),
+  };
+}
 
 /**
  * Returns a campaign's length in calendar months, counting partial ones; undefined if it has no end
@@ -92,8 +107,6 @@ const durationInMonths = ({
 
 const isWithin = (months: number | undefined, [from, before]: readonly [number, number]) =>
   months !== undefined && from <= months && months < before;
-
-const titleOf = ({ title }: { readonly title: string }) => title;
 
 const isSeasonKind = (counts: StatisticalCount) =>
   counts === "annual" || counts === "thematic" || counts === "ad-hoc";

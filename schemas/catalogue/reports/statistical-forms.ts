@@ -91,17 +91,23 @@ export const campaignColumns = [
   "Cấp bộ, ban, ngành, đoàn thể Trung ương, tỉnh, thành phố trực thuộc Trung ương",
 ] as const;
 
+/** A column of an award form. One without awards is left for the desk to fill in. */
+export type StatisticalColumn = { readonly title: string; readonly awards: readonly AwardCode[] };
+
 /** The columns of the form on State awards, which the Alliance proposes but does not decide. */
-export const stateAwardColumns = [
-  "Huân chương, huy chương (mỗi loại một cột)",
-  "Giải thưởng Hồ Chí Minh",
-  "Giải thưởng Nhà nước",
-  "Danh hiệu vinh dự Nhà nước",
-  "Cờ thi đua của Chính phủ",
-  "Bằng khen của Thủ tướng Chính phủ",
-  "Chiến sĩ thi đua toàn quốc",
-  "Hình thức khác",
-] as const;
+export const stateAwardColumns: readonly StatisticalColumn[] = [
+  {
+    title: "Huân chương, huy chương (mỗi loại một cột)",
+    awards: ["LABOUR_ORDER_1", "LABOUR_ORDER_2", "LABOUR_ORDER_3"],
+  },
+  { title: "Giải thưởng Hồ Chí Minh", awards: [] },
+  { title: "Giải thưởng Nhà nước", awards: [] },
+  { title: "Danh hiệu vinh dự Nhà nước", awards: [] },
+  { title: "Cờ thi đua của Chính phủ", awards: ["FLAG_GOVERNMENT"] },
+  { title: "Bằng khen của Thủ tướng Chính phủ", awards: ["MERIT_PM"] },
+  { title: "Chiến sĩ thi đua toàn quốc", awards: [] },
+  { title: "Hình thức khác", awards: [] },
+];
 
 /** The title of the statistical form on ministry-level awards. */
 export const statisticalTitle =
@@ -111,10 +117,7 @@ export const statisticalTitle =
  * The award form's columns after the total, with the awards counted in each. Lower-level titles are
  * assumed to count in none.
  */
-export const statisticalColumns: readonly {
-  readonly title: string;
-  readonly awards: readonly AwardCode[];
-}[] = [
+export const statisticalColumns: readonly StatisticalColumn[] = [
   { title: "Bằng khen", awards: ["MERIT_BCH", "MERIT_CHAIR"] },
   { title: "Chiến sĩ thi đua cấp bộ, cấp tỉnh", awards: ["FIGHTER_SECTOR"] },
   {
@@ -135,13 +138,15 @@ export const statisticalColumns: readonly {
  */
 export type StatisticalCount = "all" | NomineeKind | SeasonKind | "unknown";
 
-/** The lines of the statistical form on ministry-level awards, with their codes and units. */
-export const statisticalLines: readonly {
+export type StatisticalLine = {
   readonly title: string;
   readonly code: string;
   readonly unit: string;
   readonly counts: StatisticalCount;
-}[] = [
+};
+
+/** The lines of the statistical form on ministry-level awards, with their codes and units. */
+export const statisticalLines: readonly StatisticalLine[] = [
   { title: "Tổng số", code: "01", unit: "", counts: "all" },
   { title: "1. Theo đối tượng: Tập thể", code: "02", unit: "Tập thể", counts: "collective" },
   { title: "Trong đó: Doanh nghiệp", code: "03", unit: "Doanh nghiệp", counts: "unknown" },
@@ -185,17 +190,20 @@ export const statisticalLines: readonly {
  * The lines of the form on State awards: by proposer, then the award form's lines with shifted
  * codes.
  */
-export const stateAwardLines: readonly Pick<
-  (typeof statisticalLines)[number],
-  "code" | "title" | "unit"
->[] = [
+export const stateAwardLines: readonly StatisticalLine[] = [
   ...statisticalLines.slice(0, 1),
   {
     title: "Theo đơn vị trình: Bộ, ban, ngành, đoàn thể Trung ương",
     code: "02",
     unit: "Bộ, ngành",
+    counts: "all",
   },
-  { title: "Tỉnh, thành phố trực thuộc Trung ương", code: "03", unit: "Tỉnh, thành phố" },
+  {
+    title: "Tỉnh, thành phố trực thuộc Trung ương",
+    code: "03",
+    unit: "Tỉnh, thành phố",
+    counts: "unknown",
+  },
   ...statisticalLines.slice(1).map(({ code, ...line }) => ({
     ...line,
     code: String(Number(code) + 4).padStart(2, "0"),

@@ -20,12 +20,17 @@ const eventKinds = {
   withdrawn: "award-withdrawn",
 } as const;
 
-/** Creates the store of entered earlier awards. They are in no index or sum that a report reads. */
+/** Creates the store of entered earlier awards. They are in none of the report sums. */
 export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwardStore => ({
   find: async (id) => {
     const owner = await table.get(Owner, entryKeys.earlierAwardOwner(id));
     return owner && table.get(EarlierAward, entryKeys.earlierAward(owner.organisationId, id));
   },
+  findMany: (entries) =>
+    table.getMany(
+      EarlierAward,
+      entries.map(({ organisationId, id }) => entryKeys.earlierAward(organisationId, id)),
+    ),
   listByOrganisation: async (organisationId) =>
     (await listAwardHistory(table, organisationId)).filter((row) => row.state !== undefined),
   listByState: (state, limit) =>

@@ -52,7 +52,7 @@ export type SubmissionFacts = Pick<
 export const formatIssuerName = (name: string): string => name.replace(/\bHTX\b/u, "Hợp tác xã");
 
 /** Formats `tỉnh Kon Tum` or `thành phố Cần Thơ`, as the alliance's own name has it. */
-const formatLocality = ({ name, province }: Alliance): string =>
+export const formatLocality = ({ name, province }: Alliance): string =>
   /(?:tỉnh|thành phố) .+$/iu.exec(name)?.[0] ?? `tỉnh ${province}`;
 
 /** A province addresses its Committee's chairman even for a State award (Law of 2022, Article 83). */
@@ -62,16 +62,20 @@ export const getDefaultAddressee = (alliance: Alliance): string =>
     : `Chủ tịch Ủy ban nhân dân ${formatLocality(alliance)}`;
 
 /** Builds the issuer, place and signature that all of an alliance's papers share. */
+export const buildIssuerHeading = (alliance: Alliance): { issuer: string[]; place: string } => ({
+  issuer: formatIssuerName(alliance.name)
+    .toLocaleUpperCase("vi")
+    .split(/ (?=TỈNH |THÀNH PHỐ |HỢP TÁC XÃ VIỆT NAM)/u),
+  place: alliance.province.replace(/^TP\.\s*/u, "Thành phố "),
+});
+
 export function buildLetterhead({
   alliance,
   signer,
 }: Pick<SubmissionFacts, "alliance" | "signer">) {
   const { line, title } = signingCapacities[signer.signsAs];
   return {
-    issuer: formatIssuerName(alliance.name)
-      .toLocaleUpperCase("vi")
-      .split(/ (?=TỈNH |THÀNH PHỐ |HỢP TÁC XÃ VIỆT NAM)/u),
-    place: alliance.province.replace(/^TP\.\s*/u, "Thành phố "),
+    ...buildIssuerHeading(alliance),
     signature: { ...(line !== undefined && { instead: line }), title, name: signer.name },
   };
 }
@@ -81,11 +85,12 @@ const isForSeveralYears = (award: AwardCode): boolean =>
   isStateAward(award) && award !== "FLAG_GOVERNMENT";
 
 /** The catalogue's provincial awards end in `tỉnh`, and a paper names the province. */
+export const nameProvince = (text: string, alliance: Alliance): string =>
+  text.replace(/(?<=Ủy ban nhân dân |Liên minh Hợp tác xã )tỉnh/u, () => formatLocality(alliance));
+
 const formatGrant = (award: AwardCode, { alliance, season, date }: SubmissionFacts): string => {
-  return formatGrantPhrase(
-    { award, year: season.year, day: date },
-    isForSeveralYears(award) ? "ad-hoc" : season.kind,
-  ).replace(/(?<=Ủy ban nhân dân )tỉnh/u, () => formatLocality(alliance));
+  const kind = isForSeveralYears(award) ? "ad-hoc" : season.kind;
+  return nameProvince(formatGrantPhrase({ award, year: season.year, day: date }, kind), alliance);
 };
 
 /** Builds a submission in form 1.4 of Nghị định 30/2020/NĐ-CP, with its list annexed. */

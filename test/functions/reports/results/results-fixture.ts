@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { strFromU8, unzipSync } from "fflate";
 import { writeDocument } from "../../../../functions/adapters/office/write-document.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
+import type { Reply } from "../../../../functions/platform/reply.ts";
 import { showResults } from "../../../../functions/reports/results/show-results.ts";
 import { loadGroupsOf2021 } from "../../../../infra/scenarios/season/clusters.ts";
 import {
@@ -97,8 +98,10 @@ export const requestResults = (
 };
 
 /** Returns the paragraphs of the Word export, including those in tables. */
-export const readDocxParagraphs = async (deps: StoredFixture, query: string): Promise<string[]> => {
-  const { body } = await requestResults(deps, query, { file: "report.docx" });
+export const readDocxParagraphs = async (deps: StoredFixture, query: string): Promise<string[]> =>
+  listParagraphs(await requestResults(deps, query, { file: "report.docx" }));
+
+export const listParagraphs = ({ body }: Reply): string[] => {
   if (typeof body === "string") throw new Error("no file");
   const text = strFromU8(unzipSync(body)["word/document.xml"]!);
   return [...text.matchAll(/<w:p>.*?<\/w:p>/gsu)].map(([paragraph]) =>

@@ -1,0 +1,38 @@
+import type { AwardCode, NomineeKind } from "../../../schemas/catalogue/awards.ts";
+import type { Id, LocalDate } from "../../../schemas/primitives.ts";
+import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
+import type { SubmissionAnswer } from "../../../schemas/submissions/submission-answer.ts";
+
+export type AnsweredSubmission = {
+  readonly submission: ProvinceSubmission;
+  readonly answers: readonly SubmissionAnswer[];
+};
+
+/** An award that was decided on paper and recorded here as the answer to a submission. */
+export type OutsideGrant = {
+  readonly award: AwardCode;
+  readonly name: string;
+  readonly nomineeKind: NomineeKind;
+  readonly organisationId: string;
+  readonly seasonId: string;
+  readonly number: string;
+  readonly date: LocalDate;
+  readonly earlierAwardId: Id;
+};
+
+export const listRecordedGrants = ({ submission, answers }: AnsweredSubmission): OutsideGrant[] =>
+  answers.flatMap(({ number, date, outcomes }) =>
+    outcomes.flatMap(({ entry, name, nomineeKind, granted }) => {
+      const organisationId = submission.entries[entry]?.nominee?.organisationId;
+      if (!granted || organisationId === undefined) return [];
+      const { seasonId } = submission;
+      return { ...granted, name, nomineeKind, organisationId, seasonId, number, date };
+    }),
+  );
+
+export const countRecipients = (
+  recipients: readonly { readonly nomineeKind: NomineeKind | undefined }[],
+): { readonly collectives: number; readonly individuals: number } => ({
+  collectives: recipients.filter(({ nomineeKind }) => nomineeKind === "collective").length,
+  individuals: recipients.filter(({ nomineeKind }) => nomineeKind === "individual").length,
+});

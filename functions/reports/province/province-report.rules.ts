@@ -1,0 +1,57 @@
+import { type AwardCode, awardCodes } from "../../../schemas/catalogue/awards.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
+import {
+  type AnsweredSubmission,
+  countRecipients,
+  type OutsideGrant,
+} from "../grants/outside-grant.rules.ts";
+import type { GrantCounts } from "../results/results.rules.ts";
+
+/** A province's records for the awards of one year, whenever they were sent or answered. */
+export type ProvinceRecords = {
+  readonly alliance: Organisation;
+  readonly year: number;
+  readonly today: LocalDate;
+  readonly blocs: readonly { readonly bloc: Cluster; readonly pledged: number }[];
+  readonly sent: readonly AnsweredSubmission[];
+  readonly grants: readonly OutsideGrant[];
+  /** The blocs' leaders and the recipients' units. */
+  readonly organisations: readonly Organisation[];
+};
+
+export type AwardResult = {
+  readonly award: AwardCode;
+  /** Zero for the alliance's own award, which it proposes to nobody. */
+  readonly proposed: GrantCounts;
+  /** Includes nominees who were proposed for another award. */
+  readonly granted: GrantCounts;
+  readonly refused: number;
+  readonly unanswered: number;
+};
+
+/** Lists the awards that were proposed or granted, in catalogue order. */
+export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[] {
+  const entries = sent
+    .filter(({ submission }) => submission.kind === "proposal")
+    .flatMap(({ submission, answers }) => {
+      const outcomes = answers.flatMap((answer) => answer.outcomes);
+      return submission.entries.map(({ award, nominee }, index) => ({
+        award,
+        nomineeKind: nominee?.kind,
+        outcome: outcomes.find(({ entry }) => entry === index),
+      }));
+    });
+  return awardCodes.flatMap((award) => {
+    const proposed = entries.filter((entry) => entry.award === award);
+    const granted = grants.filter((grant) => grant.award === award);
+    if (proposed.length === 0 && granted.length === 0) return [];
+    return {
+      award,
+      proposed: countRecipients(proposed),
+      granted: countRecipients(granted),
+      refused: proposed.filter(({ outcome }) => outcome && !outcome.granted).length,
+      unanswered: proposed.filter(({ outcome }) => !outcome).length,
+    };
+  });
+}

@@ -1,0 +1,66 @@
+import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
+import type { WordTable } from "../../../schemas/documents/word-document.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { compareNominees } from "../../../schemas/values/name-order.ts";
+import { nameProvince } from "../../nominations/province-submission/draw/submission-document.rules.ts";
+import type { OutsideGrant } from "../grants/outside-grant.rules.ts";
+import { totalGranted } from "../results/results.rules.ts";
+import { type ProvinceRecords, summariseAwards } from "./province-report.rules.ts";
+
+/** Builds the report's appendix, without the tables that would be empty. */
+export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
+  const { alliance, blocs, grants, organisations } = records;
+  const names = new Map(organisations.map(({ id, name }) => [id, name]));
+  const tables: WordTable[] = [
+    withTotals({
+      caption: "Các khối thi đua",
+      columns: ["Khối thi đua", "Khối trưởng", "Số thành viên", "Đã ký giao ước"],
+      rows: blocs.map(({ bloc, pledged }) => [
+        bloc.name,
+        names.get(bloc.leader) ?? "",
+        bloc.members.length,
+        pledged,
+      ]),
+    }),
+    withTotals({
+      caption: "Kết quả trình cấp trên khen thưởng",
+      columns: ["Danh hiệu, hình thức", "Đã trình", "Được tặng", "Không được tặng", "Chờ trả lời"],
+      rows: summariseAwards(records)
+        .filter(({ award }) => getAward(award).grantor !== "provincial-alliance")
+        .map(({ award, proposed, granted, refused, unanswered }) => [
+          nameProvince(getAward(award).name.vi, alliance),
+          totalGranted(proposed),
+          totalGranted(granted),
+          refused,
+          unanswered,
+        ]),
+    }),
+    {
+      caption: "Tập thể, cá nhân được khen thưởng",
+      columns: ["Tên tập thể, cá nhân", "Đơn vị", "Danh hiệu, hình thức", "Quyết định"],
+      rows: grants.toSorted(compareGrants).map(({ name, organisationId, award, number, date }) => {
+        const unit = names.get(organisationId) ?? "";
+        return [
+          name,
+          unit === name ? "" : unit,
+          nameProvince(getAward(award).name.vi, alliance),
+          `${number} ngày ${formatShortDate(date)}`,
+        ];
+      }),
+    },
+  ];
+  return tables.filter(({ rows }) => rows.length > 0);
+}
+
+const withTotals = (table: WordTable): WordTable => ({
+  ...table,
+  total: table.columns.map((_title, column) => {
+    const counts = table.rows.map((row) => row[column]).filter((cell) => typeof cell === "number");
+    if (counts.length === 0) return column === 0 ? "Cộng" : "";
+    return counts.reduce((sum, count) => sum + count, 0);
+  }),
+});
+
+const compareGrants = (a: OutsideGrant, b: OutsideGrant): number =>
+  awardCodes.indexOf(a.award) - awardCodes.indexOf(b.award) ||
+  compareNominees({ ...a, kind: a.nomineeKind }, { ...b, kind: b.nomineeKind });
