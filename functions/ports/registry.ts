@@ -149,6 +149,8 @@ export type Registry = PledgeStore & {
   readonly findSeason: (id: string) => Promise<Season | undefined>;
   /** Lists the national seasons, or with `allianceId` that province's own, latest first. */
   readonly listSeasons: (allianceId?: string) => Promise<Season[]>;
+  /** Lists the seasons of all provinces that close on or between these days. */
+  readonly listProvincialSeasonsClosing: (from: LocalDate, until: LocalDate) => Promise<Season[]>;
   readonly findCampaign: (id: string) => Promise<Campaign | undefined>;
   readonly findSeasonCampaign: (
     season: Pick<Season, "campaignId">,

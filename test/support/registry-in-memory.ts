@@ -84,6 +84,7 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     findSeason: (id) => Promise.resolve(seasons.find((item) => item.id === id)),
     listSeasons: (allianceId) =>
       Promise.resolve(seasons.filter((item) => item.allianceId === allianceId)),
+    listProvincialSeasonsClosing: unsupported,
     findCampaign: (id) => Promise.resolve(campaigns.find((item) => item.id === id)),
     findSeasonCampaign: ({ campaignId }) =>
       Promise.resolve(campaigns.find(({ id }) => id === campaignId)),

@@ -254,6 +254,7 @@ export const indexPartitions = {
       | "HEADS"
       | "STALLS"
       | "NEWS"
+      | "PROVINCIAL-SEASONS"
       | "PROVINCIAL-NOMINATIONS",
   ) => partition,
 } as const;

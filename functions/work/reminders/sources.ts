@@ -1,7 +1,7 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "../../../schemas/rules/deadline.rules.ts";
-import { endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
+import { addSeconds, endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
 import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
@@ -21,7 +21,6 @@ import { loadDraftProgress } from "./draft-emails.ts";
 import { type Findings, followUp } from "./follow-up.ts";
 import type { ReminderDeps } from "./reminder-round.ts";
 import { sendNewMails } from "./send-new-mails.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 
 /** The sweep's steps that list records and follow up their work. Each returns the number of emails. */
 export const workSources = [
@@ -149,6 +148,8 @@ async function followUpObjections(deps: ReminderDeps, { findings, attemptEach }:
 
 /** Working days after a season's end in which its drafts are still read, to allow for an outage. */
 const followUpWorkingDays = 3;
+/** No season that closes further from today than this is reminded of. */
+const endingWindowSeconds = 90 * 86_400;
 const draftPageSize = 200;
 /** Keeps a season's list of missed drafts small, since every page of the desk reads it. */
 const maxMissedDrafts = 30;
@@ -161,8 +162,13 @@ async function followUpDrafts(
   const now = deps.clock.now();
   if (!isWorkingHour(now)) return 0;
   let sent = 0;
-  const organiserIds = [undefined, ...(await deps.registry.listAlliances()).map(({ id }) => id)];
-  const seasons = await mapInBatches(organiserIds, (id) => deps.registry.listSeasons(id));
+  const seasons = await Promise.all([
+    deps.registry.listSeasons(),
+    deps.registry.listProvincialSeasonsClosing(
+      toLocalDate(addSeconds(now, -endingWindowSeconds)),
+      toLocalDate(addSeconds(now, endingWindowSeconds)),
+    ),
+  ]);
   for (const season of seasons.flat().filter((one) => isEnding(one, now))) {
     const due = endOfDay(season.closes);
     const missedIds: string[] = [];
@@ -192,7 +198,7 @@ async function followUpDrafts(
 function isEnding({ closes }: Season, now: Instant): boolean {
   const due = endOfDay(closes);
   // Counting working days is slow across years.
-  if (Math.abs(Date.parse(due) - Date.parse(now)) > 90 * 86_400_000) return false;
+  if (Math.abs(Date.parse(due) - Date.parse(now)) > endingWindowSeconds * 1000) return false;
   const hasBegun = (["head", "officer"] as const).some(
     (party) => countDueReminders(deadlineFacts({ party, since: "", due }, now), now) > 0,
   );

@@ -12,6 +12,7 @@ export const createSeasonMethods = (
   | "findCluster"
   | "listClusters"
   | "findSeason"
+  | "listProvincialSeasonsClosing"
   | "listSeasons"
   | "findCampaign"
   | "findSeasonCampaign"
@@ -31,6 +32,13 @@ export const createSeasonMethods = (
       index: "byPlace",
       partition: indexPartitions.placeOfSeasons(allianceId),
       newestFirst: true,
+    }),
+  listProvincialSeasonsClosing: (from, until) =>
+    table.queryAll(Season, {
+      index: "byDue",
+      partition: indexPartitions.dueOf("PROVINCIAL-SEASONS"),
+      prefix: from,
+      throughPrefix: until,
     }),
   findCampaign: (id) => table.get(Campaign, keys.campaign(id)),
   findSeasonCampaign: async ({ campaignId }) =>

@@ -228,6 +228,10 @@ export const buildRegistryWrites = (file: RegistryFile): TableWrite[] => [
       ...keys.season(season.id),
       placePK: indexPartitions.placeOfSeasons(season.allianceId),
       placeSK: `${season.closes}#${season.id}`,
+      ...(season.allianceId !== undefined && {
+        duePK: indexPartitions.dueOf("PROVINCIAL-SEASONS"),
+        dueSK: `${season.closes}#${season.id}`,
+      }),
       ...season,
     },
   })),

@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { transferAlliances } from "../../../../functions/desk/sweep/transfer-merged.ts";
 import { editProvinceSeason } from "../../../../functions/registry/season/edit-province-season.ts";
+import { workSources } from "../../../../functions/work/reminders/sources.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "../../../support/a-provincial-season.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
@@ -106,4 +107,26 @@ it.each([
   ["a national season without a campaign", { ...sampleRegistry.seasons[0], campaignId: undefined }],
 ])("refuses a registry file with %s", (_what, season) => {
   expect(RegistryFile.safeParse({ seasons: [season] }).success).toBe(false);
+});
+
+it("the sweep finds a province's closing season without a query for each alliance", async () => {
+  await post({ ...valid, closes: "2022-10-11" });
+  await post({ ...valid, name: "Đợt sau", closes: "2022-12-30" });
+  const listSeasons = vi.fn<typeof deps.registry.listSeasons>(deps.registry.listSeasons);
+  const listByStage = vi.fn<typeof deps.nominations.listByStage>(deps.nominations.listByStage);
+  await new Map(workSources).get("Remind of drafts")!(
+    {
+      ...deps,
+      clock: { now: () => "2022-10-10T03:00:00.000Z" },
+      registry: { ...deps.registry, listSeasons },
+      nominations: { ...deps.nominations, listByStage },
+    },
+    {
+      findings: { news: new Map(), escalations: new Map() },
+      attemptEach: () => Promise.resolve([]),
+      isOutOfTime: () => false,
+    },
+  );
+  expect(listByStage.mock.calls.map(([seasonId]) => seasonId)).toEqual([id]);
+  expect(listSeasons).toHaveBeenCalledOnce();
 });
