@@ -69,7 +69,7 @@ const ApprovalFields = ({ content: { nomination, stage }, form }: Props) => {
   return (
     <>
       <p>{reviewMessages[form.language].approve.then(next)}</p>
-      {requiresScore(stage.stage) &&
+      {requiresScore(stage.stage, nomination.award) &&
         (lines ? (
           <PointsFields form={form} lines={lines} column="appraised" />
         ) : (

@@ -46,10 +46,10 @@ const scoreField = (language: Language): FieldDefinition<number> => {
 
 /** The criteria that the reviewer scores: none except at the appraisal of a scored dossier. */
 const scoredLines = ({ stage, nomination }: Reviewed): readonly ScoreLine[] =>
-  requiresScore(stage) ? (nomination.scoreSheet?.lines ?? []) : [];
+  requiresScore(stage, nomination.award) ? (nomination.scoreSheet?.lines ?? []) : [];
 
 const approvalFields = (language: Language, reviewed: Reviewed): Fields =>
-  requiresScore(reviewed.stage) && !reviewed.nomination.scoreSheet
+  requiresScore(reviewed.stage, reviewed.nomination.award) && !reviewed.nomination.scoreSheet
     ? { score: scoreField(language) }
     : pointsFields(language, scoredLines(reviewed), "appraised");
 

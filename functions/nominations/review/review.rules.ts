@@ -1,4 +1,4 @@
-import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getAward, type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import { type Slot, slotNames, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
@@ -35,8 +35,13 @@ export const listReturnableParts = (award: AwardCode): readonly ReturnPart[] => 
   ];
 };
 
-/** Checks whether an approval at a stage needs a score. */
-export const requiresScore = (stage: StageName): boolean => stage === "appraisal";
+/** Checks whether an approval at a stage needs a score. A bloc ranks by its province's score. */
+export const requiresScore = (stage: StageName, award?: AwardCode): boolean =>
+  stage === "appraisal" ||
+  (stage === "province-review" &&
+    award !== undefined &&
+    !isNationalAward(award) &&
+    getAward(award).perCluster);
 
 /** Maps a reviewer's answer to the workflow outcome and the event to record. */
 export const toStageOutcome = (

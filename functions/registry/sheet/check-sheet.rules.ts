@@ -220,9 +220,7 @@ type OfficerCheckOptions = {
   readonly report: ReportError;
 };
 
-/**
- * Validates a row's officers and returns those who are new. A spreadsheet never removes an officer.
- */
+/** Validates a row's officers and returns the new ones. A spreadsheet never removes an officer. */
 const validateOfficers = (
   row: SheetRow,
   { organisation, unit, context, report }: OfficerCheckOptions,

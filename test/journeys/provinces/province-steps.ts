@@ -70,7 +70,10 @@ export async function nominate(
   await submitNomination(host.url, id, officer);
   await host.settled();
   if (until === "appraised")
-    await reviewByMail(host.url, giaLai.reviewer, name, { answer: "approve" });
+    await reviewByMail(host.url, giaLai.reviewer, name, {
+      answer: "approve",
+      ...(input.award === "FLAG_PROVINCE" && { score: "90" }),
+    });
   await host.settled();
   return id;
 }
