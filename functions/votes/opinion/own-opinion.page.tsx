@@ -6,7 +6,7 @@ import { untickedError } from "../../platform/components/forms/consent.tsx";
 import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 import { ballotMessages } from "../casting/ballot.messages.ts";
 import { HiddenAnswers } from "../casting/hidden-answers.page.tsx";
 import { roundCandidates, withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
@@ -19,6 +19,7 @@ type Props = {
   readonly session: Session;
   readonly round: number;
   readonly ballotPath: string;
+  readonly scanPath: string;
   readonly reading: OpinionTranscription;
   readonly scan: PinnedScan;
   readonly enteredBy: string;
@@ -58,7 +59,7 @@ export const OwnOpinionPage = (props: Props) => {
           { label: own.comparedBy, value: props.comparedBy ?? own.nobody },
           {
             label: own.scan,
-            value: <ScanLinks href={`${pagePathname(pageContext)}/scan`} scan={props.scan} />,
+            value: <ScanLinks href={props.scanPath} scan={props.scan} />,
           },
           ...roundCandidates(session, round).map(({ nominationId, name }) => ({
             label: name,

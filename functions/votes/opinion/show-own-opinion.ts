@@ -47,6 +47,7 @@ export async function showOwnOpinion(
       session,
       round,
       ballotPath,
+      scanPath: routes.ballotOpinionScan(token),
       scan,
       reading: deps.opinionEncryptor.decrypt(entered.sealed, await loadScanBytes(deps, scan)),
       enteredBy: await loadName(entered.by),

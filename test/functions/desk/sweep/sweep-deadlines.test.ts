@@ -184,12 +184,16 @@ describe("the sweep reminds alliances of a campaign's registration", () => {
     const year = { campaignId: "phong-trao", name: "Phong trào", year: 2022, pledge: "Cam kết." };
     const stored = await storedFixture();
     const auditEntry = { actor: { kind: "system" }, facts: {} } as const;
-    const opened = { ...year, id: anId("c", 1), until: "2022-02-28", openedAt: now };
+    const openedAt = "2022-02-14T03:00:00.000Z";
+    const opened = { ...year, id: anId("c", 1), until: "2022-02-28", openedAt };
     await stored.registry.launchCampaignYear(opened, undefined, auditEntry);
+    // The first sweep invites the alliances that have no link yet.
+    stored.setNow(openedAt);
+    expect(await sweepDeadlines(stored)).toMatchObject({ reminded: 5 });
     stored.setNow(now);
     expect(await sweepDeadlines(stored)).toMatchObject({ reminded, failed: 0 });
     await sweepDeadlines(stored);
-    expect(stored.mailedTokens("pledge")).toHaveLength(reminded);
+    expect(stored.mailedTokens("pledge")).toHaveLength(5 + reminded);
     await stored.close();
   });
 });
