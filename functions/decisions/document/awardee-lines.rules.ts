@@ -3,6 +3,7 @@ import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
+import { formatProvince, stripCityPrefix } from "../../../schemas/values/province-name.ts";
 
 /**
  * An awardee's line with all amendments applied, and the id of the decision that revoked the award,
@@ -80,8 +81,8 @@ const formatAwardeeLine = (
   const location = organisation?.place ?? formatProvince(province);
   const parts =
     nominee.kind === "individual"
-      ? [organisationName, ...(includesIgnoreCase(organisationName, province) ? [] : [location])]
-      : includesIgnoreCase(nominee.name, province)
+      ? [organisationName, ...(namesProvince(organisationName, province) ? [] : [location])]
+      : namesProvince(nominee.name, province)
         ? []
         : [location];
   return {
@@ -93,11 +94,5 @@ const formatAwardeeLine = (
   };
 };
 
-/** Centrally governed cities (`thành phố`). Every other province is a `tỉnh`. */
-const centralCities = ["Hà Nội", "Hồ Chí Minh", "Hải Phòng", "Đà Nẵng", "Cần Thơ", "Huế"];
-
-const formatProvince = (province: string): string =>
-  `${centralCities.includes(province) ? "thành phố" : "tỉnh"} ${province}`;
-
-const includesIgnoreCase = (text: string, part: string): boolean =>
-  text.toLocaleLowerCase("vi").includes(part.toLocaleLowerCase("vi"));
+const namesProvince = (text: string, province: string): boolean =>
+  text.toLocaleLowerCase("vi").includes(stripCityPrefix(province).toLocaleLowerCase("vi"));

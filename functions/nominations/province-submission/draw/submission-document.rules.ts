@@ -1,3 +1,4 @@
+import { formatProvince } from "../../../../schemas/values/province-name.ts";
 import { type AwardCode, getAward, isStateAward } from "../../../../schemas/catalogue/awards.ts";
 import { signingCapacities } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
 import { awardGrantors } from "../../../../schemas/catalogue/grantors.ts";
@@ -53,7 +54,7 @@ export const formatIssuerName = (name: string): string => name.replace(/\bHTX\b/
 
 /** Formats `tỉnh Kon Tum` or `thành phố Cần Thơ`, as the alliance's own name has it. */
 export const formatLocality = ({ name, province }: Alliance): string =>
-  /(?:tỉnh|thành phố) .+$/iu.exec(name)?.[0] ?? `tỉnh ${province}`;
+  /(?:tỉnh|thành phố) .+$/iu.exec(name)?.[0] ?? formatProvince(province);
 
 /** A province addresses its Committee's chairman even for a State award (Law of 2022, Article 83). */
 export const getDefaultAddressee = (alliance: Alliance): string =>
