@@ -89,7 +89,9 @@ async function findRevealingRoutes(email: string | undefined, methods = ["GET", 
         });
         expect(status, `${method} ${path}${query}`).toBeLessThan(500);
         const isServed = status === 200 || /X-Amz-Signature/iu.test(headers.get("location") ?? "");
-        const namesRecord = records.ids.some((id) => path.includes(id));
+        // A Word file is compressed, so its text cannot be searched.
+        const namesProvince = pattern.startsWith("/province/") && "alliance" in fields;
+        const namesRecord = namesProvince || records.ids.some((id) => path.includes(id));
         if (text.includes(secret) || (namesRecord && isServed))
           revealing.add(`${method} ${pattern}`);
       }
@@ -117,6 +119,7 @@ it("reaches the records as the province's own reviewer", async () => {
       "GET /meetings/{id}",
       "GET /sessions/{id}",
       "GET /earlier-awards/{id}",
+      "GET /province/report.docx",
       "GET /province/seasons/{season}",
       "GET /submissions/{id}",
       "GET /review/{link}/{nomination}/{seen}",
