@@ -65,8 +65,6 @@ export async function bundleForLambda(entry: string, folder: string): Promise<vo
       // Lambda's own SDK packages are on NODE_PATH, which only `require` searches.
       dynamicImportInCjs: false,
       minify: true,
-      // V8 scans and stores ASCII source at one byte per character.
-      charset: "ascii",
       comments: false,
       sourcemap: true,
       sourcemapExcludeSources: true,
