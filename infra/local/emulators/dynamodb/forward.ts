@@ -1,6 +1,5 @@
+import { Agent, request } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import { createSemaphore } from "../../host/functions/semaphore.ts";
-import { type Connection, type DatabaseReply, openConnection } from "./connection.ts";
 import type { DatabaseSupervisor } from "./database.ts";
 
 /**
@@ -11,7 +10,7 @@ export type ForwardRequest = (
   operation: string,
   body: string,
   idempotent: boolean,
-) => Promise<DatabaseReply>;
+) => Promise<{ readonly status: number; readonly body: string }>;
 
 /** A connection breaks before the process exit is noticed, so retries back off. */
 const retryDelaysMs = [5, 20, 80, 320, 1_280];
@@ -21,12 +20,14 @@ const restartTimeoutMs = 10_000;
 export const createForwarder = (
   database: DatabaseSupervisor,
 ): { forward: ForwardRequest; close: () => void } => {
-  const pool = createConnectionPool();
+  // Limit the requests in flight: after a crash, only their outcome is unknown.
+  const agent = new Agent({ keepAlive: true, maxSockets: 16 });
+
   const forward: ForwardRequest = async (operation, body, idempotent) => {
     for (const wait of [...retryDelaysMs, undefined]) {
       const { port } = database.running() ?? (await withRestartTimeout(database.current()));
       try {
-        return await pool.send(port, operation, body);
+        return await sendRequest(agent, port, operation, body);
       } catch (error) {
         if (wait === undefined || !(idempotent || wasNeverSent(error))) throw error;
         await sleep(wait);
@@ -34,35 +35,13 @@ export const createForwarder = (
     }
     throw new Error("The embedded database did not respond");
   };
-  return { forward, close: pool.close };
-};
-
-/** Limits the requests in flight: after a crash, only their outcome is unknown. */
-const maxConnections = 16;
-
-function createConnectionPool() {
-  const slots = createSemaphore(maxConnections);
-  const busy = new Set<Connection>();
-  let idle: Connection[] = [];
   return {
-    send: async (port: number, operation: string, body: string): Promise<DatabaseReply> => {
-      const release = await slots.acquire();
-      idle = idle.filter(({ isOpenTo }) => isOpenTo(port));
-      const connection = idle.pop() ?? openConnection(port);
-      busy.add(connection);
-      try {
-        return await connection.send(operation, body);
-      } finally {
-        busy.delete(connection);
-        idle.push(connection);
-        release?.();
-      }
-    },
+    forward,
     close: () => {
-      for (const connection of [...busy, ...idle]) connection.close();
+      agent.destroy();
     },
   };
-}
+};
 
 const withRestartTimeout = async <T>(promise: Promise<T>): Promise<T> => {
   const abort = new AbortController();
@@ -75,6 +54,37 @@ const withRestartTimeout = async <T>(promise: Promise<T>): Promise<T> => {
     abort.abort();
   });
 };
+
+/** The database requires a signature header but does not verify it. */
+const dummySignatureHeaders = {
+  "content-type": "application/x-amz-json-1.0",
+  "x-amz-date": "20260101T000000Z",
+  authorization:
+    "AWS4-HMAC-SHA256 Credential=LOCAL/20260101/local/dynamodb/aws4_request, SignedHeaders=host;x-amz-date, Signature=0",
+};
+
+const sendRequest = (agent: Agent, port: number, operation: string, body: string) =>
+  new Promise<Awaited<ReturnType<ForwardRequest>>>((resolve, reject) => {
+    const headers = { ...dummySignatureHeaders, "x-amz-target": `DynamoDB_20120810.${operation}` };
+    const outgoing = request(
+      { agent, host: "127.0.0.1", port, method: "POST", headers },
+      (response) => {
+        // Events take about a quarter less CPU per request than `text()` of node:stream/consumers.
+        let received = "";
+        response
+          .setEncoding("utf8")
+          .on("data", (chunk: string) => {
+            received += chunk;
+          })
+          .once("error", reject)
+          .once("end", () => {
+            resolve({ status: response.statusCode ?? 500, body: received });
+          });
+      },
+    );
+    outgoing.once("error", reject);
+    outgoing.end(body);
+  });
 
 const wasNeverSent = (error: unknown) =>
   error instanceof Error && "code" in error && error.code === "ECONNREFUSED";
