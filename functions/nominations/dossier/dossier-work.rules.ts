@@ -3,6 +3,7 @@ import type { ListedNomination } from "../../../schemas/nominations/nomination.t
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
+import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
 import { administratorSeat, type Successor } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord, WorkRecords } from "../../../schemas/work/work-records.ts";
@@ -14,7 +15,11 @@ import { unitObstacles } from "../eligibility/eligibility.rules.ts";
 
 /** The fields of every obligation about a nomination. */
 export const aboutNomination = (nomination: ListedNomination) => ({
-  subject: { id: nomination.id, name: labelNominee(nomination.nominee), award: nomination.award },
+  subject: {
+    id: nomination.id,
+    name: labelNominee(nomination.nominee),
+    award: proposedAward(nomination),
+  },
   nomination,
   since: nomination.since,
 });

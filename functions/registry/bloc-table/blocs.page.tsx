@@ -192,6 +192,7 @@ const SetUp = ({ pageContext, alliance, year, years, canCopy }: Props) => {
           submitLabel={messages.copy(year - 1)}
         />
       )}
+      <p class="hint">{messages.bySheetHint}</p>
       <div class="acts">
         {years.includes(year) && (
           <ButtonLink kind="secondary" href={`${routes.registryUpload()}?year=${year}`}>
@@ -200,7 +201,6 @@ const SetUp = ({ pageContext, alliance, year, years, canCopy }: Props) => {
         )}
         <a href={`${routes.bloc(year, "new")}?alliance=${alliance.id}`}>{messages.add}</a>
       </div>
-      <p class="hint">{messages.bySheetHint}</p>
     </>
   );
 };

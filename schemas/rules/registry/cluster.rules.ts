@@ -79,16 +79,3 @@ export const proposedAward = ({
   award,
   blocResult,
 }: Pick<Nomination, "award" | "blocResult">): AwardCode => blocResult?.award ?? award;
-
-/** Returns whether a nomination waits for a bloc's vote although its unit is in no bloc. */
-export const lacksBloc = ({
-  state,
-  route,
-  current,
-  holder,
-  clusterId,
-}: Pick<Nomination, "clusterId" | "current" | "holder" | "route" | "state">): boolean =>
-  state === "in-stage" &&
-  route[current]?.name === "cluster-vote" &&
-  holder?.role === "reviewer" &&
-  clusterId === undefined;
