@@ -2,7 +2,8 @@ import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import { ChangeFeedEntry, WebhookEventKind } from "../../../schemas/messaging/webhook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { ChangeFeed } from "../../ports/webhooks.ts";
-import { keys, indexPartitions } from "./keys.ts";
+import { indexPartitions } from "./index-partitions.ts";
+import { keys } from "./keys.ts";
 import { encodeCursor } from "./list-cursor.ts";
 import type { WorkTable } from "./work-table.ts";
 

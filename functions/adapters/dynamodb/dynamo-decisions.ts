@@ -8,7 +8,8 @@ import { endedDecisionDigest } from "../../../schemas/rules/decisions/decision-d
 import type { DecisionStore, NumberBounds } from "../../ports/decisions.ts";
 import type { Clock } from "../../ports/system.ts";
 import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
-import { sha256Hex, keys, indexPartitions } from "./keys.ts";
+import { indexPartitions } from "./index-partitions.ts";
+import { sha256Hex, keys } from "./keys.ts";
 import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import { buildGrantSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";

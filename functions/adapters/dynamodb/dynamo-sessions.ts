@@ -6,7 +6,8 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { SessionStore } from "../../ports/sessions.ts";
 import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
-import { keys, indexPartitions } from "./keys.ts";
+import { indexPartitions } from "./index-partitions.ts";
+import { keys } from "./keys.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 import {

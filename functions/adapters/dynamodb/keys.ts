@@ -13,7 +13,7 @@ export type ItemKey = { readonly PK: string; readonly SK: string };
 export const sha256Hex = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** A province has its own partitions, so national lists never read its rows. */
-const scoped = (partition: string, allianceId: string | undefined) =>
+export const scoped = (partition: string, allianceId: string | undefined): string =>
   allianceId === undefined ? partition : `${partition}#${allianceId}`;
 
 const padTo3 = (value: number) => String(value).padStart(3, "0");
@@ -176,85 +176,3 @@ export const keys = {
 /** Whether a key belongs to an organisation, person, seat list, season or campaign. */
 export const isRegistryKey = ({ SK }: Pick<ItemKey, "SK">): boolean =>
   ["ORG", "PERSON", "SEATS", "SEASON", "CAMPAIGN"].includes(SK);
-
-/**
- * Builds the partition keys of the secondary indexes. A method's prefix names its index: `placeOf`
- * for byPlace, `holderOf` for byHolder, `queueOf` for byQueue and `dueOf` for byDue.
- */
-export const indexPartitions = {
-  placeOfProvince: (province: string) => `PROVINCE#${province}`,
-  /** A province's unanswered join requests. */
-  placeOfJoinRequests: (province: string) => `ASKING#${province}`,
-  /** A province's units with the same name, and those with the same registration number. */
-  placeOfUnitName: (province: string, name: string) => `CALLED#${province}#${name}`,
-  queueOfRegistrationNumber: (province: string, number: string) => `NUMBERED#${province}#${number}`,
-  /**
-   * Email addresses are sharded by a hash prefix, so that a long list can be looked up in few
-   * queries.
-   */
-  placeOfEmail: (email: string) => `EMAILS#${sha256Hex(email.toLowerCase()).slice(0, 2)}`,
-  /** All 256 email shards. */
-  placesOfEmails: () =>
-    Array.from({ length: 256 }, (_, shard) => `EMAILS#${shard.toString(16).padStart(2, "0")}`),
-  placeOfClusters: (year: number, allianceId?: string) => scoped(`CLUSTERS#${year}`, allianceId),
-  placeOfAwards: (year: number) => `AWARDS#${year}`,
-  placeOfSeasons: (allianceId?: string) => scoped("SEASONS", allianceId),
-  placeOfPledges: ({ campaignId, year }: CampaignYearKey, allianceId: string) =>
-    `PLEDGES#${campaignId}#${year}#${allianceId}`,
-  placeOfOwner: (ownerId: string) => `OWNER#${ownerId}`,
-  /** The report rows of the nominations that an alliance has appraised and not yet submitted. */
-  placeOfUnsubmitted: (allianceId: string) => `UNSUBMITTED#${allianceId}`,
-  /** One month of the change feed. */
-  placeOfChanges: (shard: string) => `CHANGES#${shard.slice(0, 7)}`,
-  placeOfMailAbout: (subjectId: string) => `ABOUT#${subjectId}`,
-  placeOfSessions: (seasonId: string) => `SESSIONS#${seasonId}`,
-  placeOfDecisions: (seasonId: string) => `DECISIONS#${seasonId}`,
-  queueOfAlliances: () => "ALLIANCES",
-  /**
-   * Officers, of whom there are tens of thousands, have their own partition. All other roles share
-   * one.
-   */
-  queueOfRole: (role: string) =>
-    role === "officer" ? indexPartitions.queueOfLegacyRole(role) : "ROLES",
-  /** Older seat rows have one partition per role. */
-  queueOfLegacyRole: (role: string) => `ROLE#${role}`,
-  /**
-   * Nominations waiting for a cluster vote get a partition per cluster, once the cluster is known.
-   */
-  queueOfStage: (seasonId: string, stage: string, clusterId?: string) =>
-    `QUEUE#${seasonId}#${stage}${clusterId === undefined ? "" : `#${clusterId}`}`,
-  /** The drafts that a person is writing on behalf of cooperatives. */
-  holderOfDrafts: (personId: string) => `WRITER#${personId}`,
-  /** Emails that bounced or had no eligible recipient, followed by unanswered objections. */
-  holderOfDeskAlerts: () => "MAILS-IN-VAIN",
-  /** The partition of older objections. The registry import migrates them. */
-  holderOfLegacyObjections: () => "OBJECTIONS",
-  /**
-   * Nominations to review are separate from those to vote on, of which hundreds may wait for a
-   * session.
-   */
-  holderOfSeat: (seat: Seat, votes = false) =>
-    `SEAT#${seat.role}@${seat.organisationId}${votes ? "#VOTES" : ""}`,
-  /**
-   * Open nominations are sharded, because a partition accepts only a limited number of writes per
-   * second.
-   */
-  dueOfNominations: (): readonly string[] => ["NOMINATIONS", "NOMINATIONS#1", "NOMINATIONS#2"],
-  dueOfNomination: (id: string): string => {
-    const shards = indexPartitions.dueOfNominations();
-    return shards[(id.codePointAt(id.length - 1) ?? 0) % shards.length] ?? "NOMINATIONS";
-  },
-  dueOf: (
-    partition:
-      | "SESSIONS"
-      | "DECISIONS"
-      | "SEATS"
-      | "UNITS"
-      | "MAILS"
-      | "HEADS"
-      | "STALLS"
-      | "NEWS"
-      | "PROVINCIAL-SEASONS"
-      | "PROVINCIAL-NOMINATIONS",
-  ) => partition,
-} as const;

@@ -3,7 +3,8 @@ import { Objection } from "../../../schemas/nominations/objection.ts";
 import { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
 import type { NominationStore } from "../../ports/nominations.ts";
 import { listDeskAlerts } from "./desk/desk-alerts.ts";
-import { keys, indexPartitions } from "./keys.ts";
+import { indexPartitions } from "./index-partitions.ts";
+import { keys } from "./keys.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 

@@ -1,7 +1,8 @@
 import { type Nomination, ReportedNomination } from "../../../schemas/nominations/nomination.ts";
 import { canBeSubmitted, UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
-import { indexPartitions, keys } from "./keys.ts";
+import { indexPartitions } from "./index-partitions.ts";
+import { keys } from "./keys.ts";
 import { buildNameIndexKeys } from "./nominations/name-index.ts";
 import { buildNominationSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";

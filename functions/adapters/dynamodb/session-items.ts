@@ -12,7 +12,8 @@ import {
   sessionOpeningDigest,
 } from "../../../schemas/rules/votes/session-digests.rules.ts";
 import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
-import { sha256Hex, keys, indexPartitions } from "./keys.ts";
+import { indexPartitions } from "./index-partitions.ts";
+import { sha256Hex, keys } from "./keys.ts";
 import { buildComparisonWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
 

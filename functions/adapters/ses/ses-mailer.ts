@@ -11,7 +11,8 @@ import {
   issueMailLink,
   insertMailSecret,
 } from "../dynamodb/messaging/dynamo-links.ts";
-import { keys, indexPartitions } from "../dynamodb/keys.ts";
+import { indexPartitions } from "../dynamodb/index-partitions.ts";
+import { keys } from "../dynamodb/keys.ts";
 import { buildMailItem, buildPendingMailRecord } from "../dynamodb/messaging/mail-outbox.ts";
 import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
 import type { TableWrite } from "../dynamodb/table-writes.ts";

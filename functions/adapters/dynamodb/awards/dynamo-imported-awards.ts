@@ -5,7 +5,8 @@ import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { ImportedAwardStore } from "../../../ports/registry.ts";
 import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
-import { indexPartitions, type ItemKey, keys } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { type ItemKey, keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildAwardKey } from "../registry/registry-writes.ts";
 

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
 import { parseRow, type WorkTable } from "../work-table.ts";
 
 const pageSize = 300;

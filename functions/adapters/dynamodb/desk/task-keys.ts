@@ -3,7 +3,8 @@ import { type Link, linkedTaskKinds } from "../../../../schemas/auth/link.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Seat } from "../../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
-import { indexPartitions, sha256Hex } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { sha256Hex } from "../keys.ts";
 
 /** The partitions of the `byHolder` index in which a home page finds its tasks. */
 export const taskPartitions = {

@@ -4,7 +4,8 @@ import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { MailRecordStore } from "../../../ports/mail.ts";
 import { buildMailItem } from "./mail-outbox.ts";
-import { keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import { listDeskAlerts } from "../desk/desk-alerts.ts";
 

@@ -1,6 +1,7 @@
 import type { Mail, MailRecord } from "../../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
-import { keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 
 /**

@@ -25,7 +25,8 @@ import {
 import { createDossierRowMethods } from "./dossier-rows.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
-import { sha256Hex, keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { sha256Hex, keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { createListCreatedSince, createListByOwner } from "./owner-nominations.ts";
 import { createOpenNominationMethods, buildDueSortKey } from "./open-nominations.ts";

@@ -3,7 +3,8 @@ import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { PendingHeadStore } from "../../../ports/audit.ts";
 import { getCancellationReasons } from "../ballots/ballot-transaction.ts";
-import { keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 

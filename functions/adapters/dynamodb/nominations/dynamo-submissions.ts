@@ -13,7 +13,8 @@ import {
 import { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
 import type { SubmissionStore } from "../../../ports/submissions.ts";
 import { listDeskAlerts } from "../desk/desk-alerts.ts";
-import { indexPartitions, type ItemKey } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { type ItemKey } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 

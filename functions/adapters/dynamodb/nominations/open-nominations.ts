@@ -7,7 +7,8 @@ import {
 import { Id } from "../../../../schemas/primitives.ts";
 import type { NominationStore, OpenNominationFilter } from "../../../ports/nominations.ts";
 import type { Page } from "../../../ports/paging.ts";
-import { keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import { getCursorAttribute, encodeCursor } from "../list-cursor.ts";
 import { matchesNameSuffix, buildNameQuery } from "./name-index.ts";
 import type { WorkTable } from "../work-table.ts";

@@ -1,6 +1,7 @@
 import { NominationSummary, Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { NominationStore } from "../../../ports/nominations.ts";
-import { keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import { encodeCursor } from "../list-cursor.ts";
 import type { WorkTable } from "../work-table.ts";
 

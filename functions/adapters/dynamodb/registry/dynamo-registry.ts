@@ -30,7 +30,8 @@ import { createPledgeMethods } from "./dynamo-pledges.ts";
 import { createRegulationMethods } from "./dynamo-regulations.ts";
 import { createScaleMethods } from "./dynamo-scales.ts";
 import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
-import { type ItemKey, keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { type ItemKey, keys } from "../keys.ts";
 import {
   buildMergerEffectWrites,
   buildRoleQuery,

@@ -1,7 +1,8 @@
 import { Campaign, Cluster, Season } from "../../../../schemas/registry/registry.ts";
 import { compareNames } from "../../../../schemas/values/name-order.ts";
 import type { Registry } from "../../../ports/registry.ts";
-import { indexPartitions, keys } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
 /** Creates the registry's reads of seasons, and of their campaigns and clusters. */

@@ -34,7 +34,8 @@ import {
   loadSeatLogHead,
   writeWithSeatLog,
 } from "../seats/dynamo-seat-log.ts";
-import { type ItemKey, keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { type ItemKey, keys } from "../keys.ts";
 import { buildMiddleNameWrites, buildPersonNameKeys } from "../nominations/name-index.ts";
 import { buildObjectionWrite } from "../publications.ts";
 import {

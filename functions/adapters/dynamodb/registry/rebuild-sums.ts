@@ -25,7 +25,8 @@ import {
 } from "../../../../schemas/rules/result-sums.rules.ts";
 import { buildNomineeNameKeys } from "../report-rows.ts";
 import { dynamoSessions } from "../dynamo-sessions.ts";
-import { type ItemKey, keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { type ItemKey, keys } from "../keys.ts";
 import { buildComparisonWrites } from "../report-sums.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";

@@ -13,7 +13,8 @@ import {
 } from "../../../../schemas/registry/registry.ts";
 import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import { isListedOrganisation, isJoinRequestPending } from "../../../platform/pure/join-status.ts";
-import { type ItemKey, keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { type ItemKey, keys } from "../keys.ts";
 import {
   buildMiddleNameWrites,
   buildNameIndexKeys,

@@ -7,7 +7,8 @@ import {
   normaliseUnitName,
 } from "../../../../schemas/values/normalise-text.ts";
 import type { Registry } from "../../../ports/registry.ts";
-import { keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
 /** Maximum number of units read per name or registration number, including past ones. */

@@ -2,7 +2,8 @@ import { SeatEvent, SeatProposal } from "../../../../schemas/registry/seat-chang
 import type { SeatChangeStore } from "../../../ports/seat-changes.ts";
 import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { keys, indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 

@@ -1,6 +1,6 @@
 import { Organisation } from "../../../../schemas/registry/registry.ts";
 import type { Registry } from "../../../ports/registry.ts";
-import { indexPartitions } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildOrganisationIndexKeys } from "../registry/registry-writes.ts";
 

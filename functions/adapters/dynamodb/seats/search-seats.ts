@@ -7,7 +7,8 @@ import {
 } from "../../../../schemas/values/normalise-text.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Page } from "../../../ports/paging.ts";
-import { indexPartitions, keys } from "../keys.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
 import {
   buildMiddleNameQuery,
   buildNameQuery,

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { indexPartitions, keys } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { indexPartitions } from "../../../../functions/adapters/dynamodb/index-partitions.ts";
+import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { buildSeatKey } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
