@@ -71,19 +71,15 @@ export function answerMeeting(deps: MeetingDeps, request: SignedInRequest): Prom
 async function loadContext(deps: MeetingDeps, request: SignedInRequest): Promise<Context> {
   const { viewer, params } = request;
   const id = Id.safeParse(params["id"]).data;
+  // An upload raises the version. Read in this order, a page never shows a file newer than `seen`.
+  const files = id === undefined ? [] : await deps.sessions.listMeetingFiles(id);
   const meeting = id === undefined ? undefined : await deps.sessions.findMeeting(id);
   if (!meeting) throw new NotFound("The requested meeting was not found");
   const { season, bloc } = await loadBlocInSeason(deps, meeting.seasonId, meeting.clusterId);
   const isReader = belongsToCluster(viewer, bloc) || findDeskSeat(viewer) !== undefined;
   if (!findOrganiserSeat(viewer, bloc) && !(meeting.confirmed && isReader))
     throw new NotFound(`Meeting ${meeting.id} is not visible to the viewer`);
-  return {
-    request,
-    meeting,
-    season,
-    bloc,
-    files: await deps.sessions.listMeetingFiles(meeting.id),
-  };
+  return { request, meeting, season, bloc, files };
 }
 
 async function removeFile(

@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from "vitest";
+import { afterEach, expect, it, vi } from "vitest";
 import { loadUploadDestination } from "../../../../functions/nominations/uploads/upload-destination.ts";
 import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerMeeting } from "../../../../functions/votes/bloc-meeting/answer-meeting.ts";
@@ -180,4 +180,17 @@ it("refuses a wrong result at its field, and one that a ballot has overtaken", a
   await uploadMinutes();
   await deps.openVote("can-bo-1", range(1, 3));
   expect((await act("can-bo-1", "send")).text).toContain("đã thay đổi");
+});
+
+it("can be sent from a page that was loading while its minutes were checked", async () => {
+  await start();
+  await record("can-bo-1", ["1", "2", "3"]);
+  const { listMeetingFiles } = deps.sessions;
+  vi.spyOn(deps.sessions, "listMeetingFiles").mockImplementationOnce(async (meetingId) => {
+    await uploadMinutes();
+    return listMeetingFiles(meetingId);
+  });
+  const { html } = await open("can-bo-1");
+  const seen = /name="seen" value="(\d+)"/u.exec(html)![1]!;
+  expect((await open("can-bo-1", { act: "send", seen })).status).toBe(303);
 });
