@@ -10,8 +10,8 @@ import {
   reviewSeatVacantMail,
   submittedMail,
   type NominationMailContext,
-  listSubmittedMail,
 } from "./nomination.mails.ts";
+import { listSubmittedMail } from "./people-list.mails.ts";
 import { submittedListId } from "./people-list.rules.ts";
 
 /*

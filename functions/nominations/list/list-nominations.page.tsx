@@ -1,4 +1,5 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
+import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
@@ -166,11 +167,11 @@ const toTask = (
 ): Task => {
   const { language } = pageContext;
   const messages = listMessages[language];
-  const { state, nominee, award, holder, due, ending, amended } = nomination;
+  const { state, nominee, holder, due, ending, amended } = nomination;
   const season = seasons.find(({ id }) => id === nomination.seasonId);
   const holderName = organisations.find(({ id }) => id === holder?.organisationId)?.name;
   const facts = [
-    shortAwardName(award)[language],
+    shortAwardName(proposedAward(nomination))[language],
     state === "in-stage" && holderName !== undefined ? messages.at(holderName) : season?.name,
     due === undefined || state === "closed"
       ? undefined

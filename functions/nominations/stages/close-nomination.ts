@@ -10,7 +10,7 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { listDecidedMail } from "../dossier/nomination.mails.ts";
+import { listDecidedMail } from "../dossier/people-list.mails.ts";
 import { submittedListId } from "../dossier/people-list.rules.ts";
 import { buildMailsForOfficers } from "../dossier/recipients.ts";
 import { nominationEndedMail } from "./stages.mails.ts";

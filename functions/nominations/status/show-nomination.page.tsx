@@ -1,4 +1,5 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
+import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { DossierVersion } from "../../../schemas/files/dossier.ts";
 import { Fold } from "../../platform/components/fold.tsx";
@@ -57,7 +58,7 @@ export const ShowNominationPage = (view: NominationView) => {
       ) : (
         <PageHead
           title={nomination.nominee.name}
-          caption={`${shortAwardName(nomination.award)[language]} · ${season.name}`}
+          caption={`${shortAwardName(proposedAward(nomination))[language]} · ${season.name}`}
         />
       )}
       <FrozenNotice {...view} />

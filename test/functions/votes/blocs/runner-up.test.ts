@@ -1,0 +1,31 @@
+import { afterEach, expect, it } from "vitest";
+import { nominationFactsBlock } from "../../../../functions/nominations/dossier/nomination.mails.ts";
+import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
+import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { blocFixture, type BlocFixture, blocSeason } from "../../../support/bloc-fixture.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+
+let deps: BlocFixture;
+afterEach(() => deps.close());
+
+it("tells a runner-up's officer the certificate that is proposed, not the flag", async () => {
+  deps = await blocFixture();
+  await deps.nominate(2);
+  const before = await deps.findNomination(2);
+  const nomination = { ...before, blocResult: { rank: 3, award: "MERIT_PROVINCE" } } as const;
+  await deps.nominations.save({ before, after: nomination, events: [] });
+  const request = deps.request("can-bo-2", "/nominations", undefined, { id: nomination.id });
+  const to = deps.viewer("can-bo-2").person;
+  const told = {
+    email: JSON.stringify(
+      nominationFactsBlock({ nomination, season: blocSeason, to, publicUrl: deps.publicUrl }),
+    ),
+    list: parsePage(await listNominations(deps, request)).text,
+    status: parsePage(await showNomination(deps, request)).text,
+  };
+  expect(told).toEqual({
+    email: expect.stringContaining("Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh") as string,
+    list: expect.stringContaining("Bằng khen của UBND tỉnh") as string,
+    status: expect.stringContaining(`Bằng khen của UBND tỉnh · ${blocSeason.name}`) as string,
+  });
+});
