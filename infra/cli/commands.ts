@@ -115,12 +115,13 @@ Variables:
     name: "season",
     script: "infra/scenarios/season/play-season",
     nodeOptions: [],
-    synopsis: "2021-H1 [--scale N] [--json]",
-    summary: "Play a national half-year and compare it with the published figures",
-    details: `Writes the decisions and a report to out/season.
+    synopsis: "2021-H1|provinces [--scale N] [--json]",
+    summary: "Play real seasons and compare them with the published figures",
+    details: `2021-H1 is a national half-year. It writes the decisions and a report to out/season.
+provinces is three provinces' own awards and the national staff's State awards.
 
 Options:
-  --scale N  multiply the number of nominations (above 0, at most 20; default 1)
+  --scale N  multiply the nominations of 2021-H1 (above 0, at most 20; default 1)
   --json     print the result as one JSON object
 
 Variables:

@@ -2,6 +2,7 @@ import {
   appointAdministrator,
   demoStartMs,
   loadBaseRegistry,
+  loadDemoProvince,
   loadDemoRegistry,
   seedDemoWithRetries,
 } from "../scenarios/demo/start-demo.ts";
@@ -54,7 +55,10 @@ export const runHost = async (): Promise<void> => {
     starting = startHost({ dataDir, port, serverMode, onFatalError, ...clockStart });
     const host = await starting;
     await loadBaseRegistry(host);
-    if (host.demo) await loadDemoRegistry(host);
+    if (host.demo) {
+      await loadDemoRegistry(host);
+      await loadDemoProvince(host);
+    }
     await appointAdministrator(host, process.env["ADMIN_EMAIL"]);
     // Seed before printing `ready`, so that the first page shows data.
     if (host.demo) await seedDemoWithRetries(host);

@@ -12,7 +12,9 @@ const Registry = z.object({
     .default([]),
 });
 
-const demoRegistryPath = join(import.meta.dirname, "data/registry.json");
+const demoRegistryPaths = ["data/registry.json", "province/data/registry.json"].map((path) =>
+  join(import.meta.dirname, path),
+);
 /** The alliances are defined in the base registry, which every installation loads. */
 const baseRegistryPath = join(import.meta.dirname, "../../../schemas/data/registry.json");
 
@@ -22,8 +24,10 @@ const readRegistry = (path: string) => {
 };
 
 /** Lists the demo's users for the sign-in page, each with their organisation and role. */
-export const listDemoUsers = (): readonly SignInUser[] => {
-  const registry = readRegistry(demoRegistryPath);
+export const listDemoUsers = (): readonly SignInUser[] => demoRegistryPaths.flatMap(listUsersOf);
+
+const listUsersOf = (path: string): readonly SignInUser[] => {
+  const registry = readRegistry(path);
   if (registry === undefined) return [];
   const organisations = new Map(
     [...(readRegistry(baseRegistryPath)?.organisations ?? []), ...registry.organisations].map(

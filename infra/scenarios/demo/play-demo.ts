@@ -10,9 +10,10 @@ import { collectDemoOutput } from "./collect-output.ts";
 import { readDemoNominees } from "./nominees.ts";
 import { playMeritList } from "./play-merit-list.ts";
 import { playDemoYear, demoYearStartMs } from "./play-year.ts";
+import { playProvince } from "./province/play-province.ts";
 import { createScenarioContext, type CompletedScene } from "./scenario.ts";
 import { markScenarioStarted, markScenarioFinished, openSceneProgress } from "./scenarios.ts";
-import { loadBaseRegistry, loadDemoRegistry } from "./start-demo.ts";
+import { loadBaseRegistry, loadDemoProvince, loadDemoRegistry } from "./start-demo.ts";
 
 /**
  * Runs the demo year in its own data folder. Returns exit code 0 if exactly the three nominees from
@@ -47,8 +48,10 @@ const playDemo = async (): Promise<number> => {
       nominations,
     });
     const listFiles = await playMeritList(scenario);
+    await loadDemoProvince(host);
+    const provinceFiles = await playProvince(scenario);
     mkdirSync(out, { recursive: true });
-    for (const { name, bytes } of [...output.files, ...listFiles])
+    for (const { name, bytes } of [...output.files, ...listFiles, ...provinceFiles])
       writeFileSync(join(out, name), bytes);
     writeFileSync(
       join(out, "timeline.json"),

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
 import { isSlot, type Slot } from "../../../schemas/catalogue/documents/slots.ts";
 
 /** A document ready to upload into one slot of a dossier. */
@@ -33,3 +33,14 @@ const FileList = z.array(
     file: z.string(),
   }),
 );
+
+/**
+ * Returns the sample documents that an award requires. All nominations of a simulated season use
+ * the same ones.
+ */
+export const requiredSampleDocuments = (award: AwardCode): DossierFile[] => {
+  const required: readonly string[] = getAward(award).required;
+  return readSampleDocuments(join(import.meta.dirname, "../season/data/papers")).filter(
+    ({ slot }) => required.includes(slot),
+  );
+};

@@ -62,3 +62,16 @@ export const advanceClockTo = async (baseUrl: string, vietnamTime: string): Prom
   if (!response.ok)
     throw new Error(`Advancing the clock to ${to} failed: ${await response.text()}`);
 };
+
+/** Runs `action` on each item in order, with at most `concurrency` in progress. */
+export const forEachConcurrently = async <T>(
+  concurrency: number,
+  items: readonly T[],
+  action: (item: T) => Promise<unknown>,
+): Promise<void> => {
+  const remaining = items.values();
+  const worker = async () => {
+    for (const item of remaining) await action(item);
+  };
+  await Promise.all(Array.from({ length: concurrency }, worker));
+};

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Host } from "../../local/host/host.ts";
 import { readTextFile, writeFileAtomically } from "../../local/host/data-folder/state-files.ts";
 import { playDemoYear } from "./play-year.ts";
+import { seedBlocInProgress } from "./province/seed-bloc.ts";
 import {
   createScenarioContext,
   type ScenarioContext,
@@ -16,7 +17,10 @@ import { seedSeasonInProgress } from "./seed.ts";
  * decision.
  */
 const scenarios = {
-  "season-in-flight": seedSeasonInProgress,
+  "season-in-flight": async (scenario) => {
+    await seedSeasonInProgress(scenario);
+    await seedBlocInProgress(scenario, "2022-10-10T09:35");
+  },
   "tay-nguyen-2022": playDemoYear,
 } as const satisfies Readonly<Record<string, (scenario: ScenarioContext) => Promise<unknown>>>;
 

@@ -13,6 +13,7 @@ export const demoStartMs = Date.parse("2022-10-03T01:30:00Z");
 
 const baseRegistryPath = join(import.meta.dirname, "../../../schemas/data/registry.json");
 const demoRegistryPath = join(import.meta.dirname, "data/registry.json");
+const provinceRegistryPath = join(import.meta.dirname, "province/data/registry.json");
 
 /**
  * Loads the registry data that every installation has: provincial alliances, clusters and
@@ -22,6 +23,9 @@ export const loadBaseRegistry = (host: Host) => loadRegistryFile(host, baseRegis
 
 /** Loads the demo's invented people and seasons into the registry. */
 export const loadDemoRegistry = (host: Host) => loadRegistryFile(host, demoRegistryPath);
+
+/** Loads Đắk Lắk's own season, and its bloc of invented cooperatives. */
+export const loadDemoProvince = (host: Host) => loadRegistryFile(host, provinceRegistryPath);
 
 /** Appoints the first administrator. Does nothing if there has ever been one. */
 export const appointAdministrator = async (host: Host, email = ""): Promise<void> => {

@@ -1,5 +1,3 @@
-import { join } from "node:path";
-import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { waitForEmailedLinks } from "../demo/mailbox.ts";
 import {
   draftNomination,
@@ -8,8 +6,8 @@ import {
   type NominationInput,
   uploadFiles,
 } from "../demo/steps/nominate.ts";
-import { type DossierFile, readSampleDocuments } from "../demo/sample-documents.ts";
-import type { ScenarioContext } from "../demo/scenario.ts";
+import { requiredSampleDocuments } from "../demo/sample-documents.ts";
+import { forEachConcurrently, type ScenarioContext } from "../demo/scenario.ts";
 import { reviewAll } from "../demo/steps/reviews.ts";
 import { signByLink } from "../demo/steps/sign.ts";
 import { castByLink, openSession } from "../demo/steps/vote.ts";
@@ -215,27 +213,3 @@ const byAward =
   ({ awards }: SeasonRound) =>
   (a: PlannedNomination, b: PlannedNomination): number =>
     awards.indexOf(a.award) - awards.indexOf(b.award);
-
-/** Runs `action` on each item in order, with at most `concurrency` in progress. */
-const forEachConcurrently = async <T>(
-  concurrency: number,
-  items: readonly T[],
-  action: (item: T) => Promise<unknown>,
-): Promise<void> => {
-  const remaining = items.values();
-  const worker = async () => {
-    for (const item of remaining) await action(item);
-  };
-  await Promise.all(Array.from({ length: concurrency }, worker));
-};
-
-/**
- * Returns the sample documents that an award requires. All nominations of a simulated season use
- * the same ones.
- */
-export const requiredSampleDocuments = (award: AwardCode): DossierFile[] => {
-  const required: readonly string[] = getAward(award).required;
-  return readSampleDocuments(join(import.meta.dirname, "data/papers")).filter(({ slot }) =>
-    required.includes(slot),
-  );
-};

@@ -7,12 +7,30 @@ import {
   assertDataFolderWritable,
   assertWritable,
 } from "../../local/host/data-folder/writable-folder.ts";
+import type { CompletedScene } from "../demo/scenario.ts";
+import { formatComparisons } from "./provinces/figures.ts";
+import { provinceCases, runProvinces } from "./provinces/run-provinces.ts";
 import { formatAwardTable, scaleFigures, findTotalMismatches } from "./award-table.ts";
-import { emptySeasonFolder, parseSeasonOptions, type SeasonName } from "./season-options.ts";
+import { emptySeasonFolder, parseSeasonOptions } from "./season-options.ts";
 import { type CountName, countNames, runSeason, type SeasonResult } from "./run-season.ts";
 
-/** The year under which the catalogue lists each season's published figures. */
-const yearOf = { "2021-H1": 2021 } as const satisfies Readonly<Record<SeasonName, number>>;
+/** The year under which the catalogue lists the half-year's published figures. */
+const publishedYear = 2021;
+
+type Run = {
+  readonly dataDir: string;
+  readonly signal: AbortSignal;
+  readonly onReady: (url: string) => void;
+  readonly onScene: (scene: CompletedScene) => void;
+};
+
+/** `result` is printed with `--json`, and `lines` without it. */
+type Outcome = {
+  readonly result: { readonly exact: boolean; readonly faults: readonly string[] };
+  readonly lines: readonly string[];
+};
+
+const out = join(workFolder, "out/season");
 
 /**
  * Runs the season named on the command line. Returns exit code 0 if it matches the published
@@ -25,8 +43,7 @@ const playSeason = async (): Promise<number> => {
     return 2;
   }
   const { season, scale, json } = options;
-  const source = publishedAwardCounts.find(({ year }) => year === yearOf[season]);
-  if (!source) throw new Error(`the catalogue has no figures for ${season}`);
+  const isNational = season === "2021-H1";
   const abort = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
     process.on(signal, () => {
@@ -34,17 +51,14 @@ const playSeason = async (): Promise<number> => {
     });
   }
   const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/season");
-  const out = join(workFolder, "out/season");
-  assertWritable(out, "run the command in another folder");
+  if (isNational) assertWritable(out, "run the command in another folder");
   assertDataFolderWritable(dataDir);
   emptySeasonFolder(dataDir, season);
   // With --json, stdout holds only the result, so progress goes to stderr.
   const print = json ? console.error : console.log;
-  print(`Season ${season}, ${scale} times, in ${dataDir}`);
-  const result = await runSeason({
-    figures: scaleFigures(source.granted, scale),
+  print(`Season ${season}, ${isNational ? `${scale} times, ` : ""}in ${dataDir}`);
+  const run: Run = {
     dataDir,
-    out,
     signal: abort.signal,
     onReady: (url) => {
       print(`ready ${url}\n`);
@@ -52,13 +66,25 @@ const playSeason = async (): Promise<number> => {
     onScene: ({ at, what, milliseconds }) => {
       print(`${at}  ${what} (${(milliseconds / 1000).toFixed(1)} s)`);
     },
-  });
-  const faults = [...findTotalMismatches(source), ...result.faults];
-  const exact = result.exact && faults.length === 0;
-  if (json) console.log(JSON.stringify({ season, scale, ...result, exact, faults }));
-  else console.log(formatResult({ ...result, exact }, out).join("\n"));
-  for (const fault of faults) console.error(`suy-ton: ${fault}`);
-  return exact ? 0 : 1;
+  };
+  const { result, lines } = await (isNational ? playNational(run, scale) : playProvinces(run));
+  console.log(json ? JSON.stringify({ season, scale, ...result }) : lines.join("\n"));
+  for (const fault of result.faults) console.error(`suy-ton: ${fault}`);
+  return result.exact ? 0 : 1;
+};
+
+const playNational = async (run: Run, scale: number): Promise<Outcome> => {
+  const source = publishedAwardCounts.find(({ year }) => year === publishedYear);
+  if (!source) throw new Error(`the catalogue has no figures for ${publishedYear}`);
+  const played = await runSeason({ ...run, figures: scaleFigures(source.granted, scale), out });
+  const faults = [...findTotalMismatches(source), ...played.faults];
+  const result = { ...played, exact: played.exact && faults.length === 0, faults };
+  return { result, lines: formatResult(result) };
+};
+
+const playProvinces = async (run: Run): Promise<Outcome> => {
+  const result = await runProvinces({ ...run, cases: provinceCases });
+  return { result, lines: formatComparisons(result) };
 };
 
 const countLabels: Readonly<Record<CountName, string>> = {
@@ -74,7 +100,7 @@ const countLabels: Readonly<Record<CountName, string>> = {
 };
 
 /** Formats a season's result for the terminal: the award table, the counts and the verdict. */
-const formatResult = (result: SeasonResult, out: string): string[] => [
+const formatResult = (result: SeasonResult): string[] => [
   "",
   formatAwardTable(result.awards),
   "",

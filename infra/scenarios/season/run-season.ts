@@ -12,7 +12,7 @@ import { loadGroupsOf2021, nationalUsers } from "./clusters.ts";
 import { compareAwardeesWithPlan, gatherDecisions } from "./gather-decisions.ts";
 import { planSeason } from "./plan-season.ts";
 import { playHalfYear } from "./play-half-year.ts";
-import { loadSeasonRegistry } from "./season-registry.ts";
+import { buildSeasonRegistry, loadRegistry } from "./season-registry.ts";
 import { startSeasonHost } from "./start-season-host.ts";
 
 type SeasonRunOptions = {
@@ -77,7 +77,7 @@ export const runSeason = async (run: SeasonRunOptions): Promise<SeasonResult> =>
     },
   };
   const play = async () => {
-    await loadSeasonRegistry(host.url, plan, groups);
+    await loadRegistry(host.url, buildSeasonRegistry(plan, groups));
     const played = await playHalfYear(createScenarioContext(host.url, progress), plan, groups);
     // Count before collecting the decisions, whose requests are not part of the season.
     const count = await host.count();
@@ -127,7 +127,7 @@ export const runSeason = async (run: SeasonRunOptions): Promise<SeasonResult> =>
 
 const decisionFileName = (number: string) => `quyet-dinh-${number.replaceAll("/", "-")}.pdf`;
 
-const rejectOnAbort = (signal: AbortSignal) =>
+export const rejectOnAbort = (signal: AbortSignal) =>
   new Promise<never>((_, reject) => {
     const onAbort = () => {
       reject(new Error("the season was interrupted"));

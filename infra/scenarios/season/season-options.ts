@@ -4,9 +4,9 @@ import { commandLine } from "../../installation.ts";
 import { lockDataFolder } from "../../local/host/data-folder/data-folder.ts";
 import { StartFailure } from "../../local/errors.ts";
 /** The seasons that can be simulated, as named on the command line. */
-const seasonNames = ["2021-H1"] as const;
+const seasonNames = ["2021-H1", "provinces"] as const;
 /** A season that `npm run season` can simulate. */
-export type SeasonName = (typeof seasonNames)[number];
+type SeasonName = (typeof seasonNames)[number];
 
 /** The parsed command line, or the reason why it is invalid. */
 type SeasonOptions =
@@ -21,7 +21,7 @@ type SeasonOptions =
 /** The largest `--scale` that the local database handles in reasonable time. */
 const maxScale = 20;
 
-const usage = `${commandLine("season")} ${seasonNames.join("|")} [--scale N] [--json]`;
+const usage = `${commandLine("season")} 2021-H1 [--scale N] [--json] | provinces [--json]`;
 const invalid = (why: string): SeasonOptions => ({
   outcome: "refused",
   reason: `${why}; usage: ${usage}`,
@@ -49,6 +49,7 @@ export const parseSeasonOptions = (args: readonly string[]): SeasonOptions => {
   if (season === undefined || extraNames.length > 0) {
     return invalid(`there is no season "${names.join(" ")}"`);
   }
+  if (season === "provinces" && factor !== 1) return invalid("provinces has no --scale");
   return { outcome: "asked", season, scale: factor, json };
 };
 

@@ -11,7 +11,7 @@ import {
 import { seasonRounds, type SeasonPlan } from "./plan-season.ts";
 
 const national = "lien-minh-htx-viet-nam";
-const from = "2021-01-01";
+const seatsFrom = "2021-01-01";
 
 /** The submission period of every round. */
 const opens = "2021-04-01";
@@ -21,6 +21,33 @@ const closes = "2021-04-29";
 const firstOfficial = 5000;
 
 type Seat = { readonly email: string; readonly role: string; readonly organisationId: string };
+
+export const nationalSeats: readonly Seat[] = [
+  { email: nationalUsers.desk, role: "desk", organisationId: national },
+  { email: nationalUsers.chairman, role: "chairman", organisationId: national },
+  ...nationalUsers.council.map((email, index) => ({
+    email,
+    role: index === 0 ? "council-chair" : "council-member",
+    organisationId: national,
+  })),
+];
+
+const personIdOf = ({ email }: Seat) => `p-${slugify(email.replace(".example", ""))}`;
+
+/** Builds the people and roles of a registry file: one invented person per seat. */
+export const inventHolders = (seats: readonly Seat[], from: string) => ({
+  people: seats.map((seat, index) => ({
+    id: personIdOf(seat),
+    name: inventedName(firstOfficial + index),
+    email: seat.email,
+  })),
+  roles: seats.map((seat) => ({
+    role: seat.role,
+    organisationId: seat.organisationId,
+    personId: personIdOf(seat),
+    from,
+  })),
+});
 
 /**
  * Builds the `LoadRegistry` input of a simulated season: organisations, people, roles, clusters,
@@ -35,15 +62,8 @@ export const buildSeasonRegistry = (plan: SeasonPlan, { clusters }: EmulationGro
       { email: allianceUsers({ province }).reviewer, role: "reviewer", organisationId: id },
       { email: allianceUsers({ province }).voter, role: "cluster-voter", organisationId: id },
     ]),
-    { email: nationalUsers.desk, role: "desk", organisationId: national },
-    { email: nationalUsers.chairman, role: "chairman", organisationId: national },
-    ...nationalUsers.council.map((email, index) => ({
-      email,
-      role: index === 0 ? "council-chair" : "council-member",
-      organisationId: national,
-    })),
+    ...nationalSeats,
   ];
-  const personIdOf = ({ email }: Seat) => `p-${slugify(email.replace(".example", ""))}`;
   return {
     organisations: invented.map(({ id, kind, name, province }) => ({
       id,
@@ -53,17 +73,7 @@ export const buildSeasonRegistry = (plan: SeasonPlan, { clusters }: EmulationGro
       from: "2013-07-01",
       sample: true,
     })),
-    people: seats.map((seat, index) => ({
-      id: personIdOf(seat),
-      name: inventedName(firstOfficial + index),
-      email: seat.email,
-    })),
-    roles: seats.map((seat) => ({
-      role: seat.role,
-      organisationId: seat.organisationId,
-      personId: personIdOf(seat),
-      from,
-    })),
+    ...inventHolders(seats, seatsFrom),
     clusters: clusters.map(({ id, name, members }) => ({
       id,
       name,
@@ -106,14 +116,10 @@ const requiredPastAwards = ({ award, nominator, name }: SeasonPlan["nominations"
 /**
  * Loads a simulated season's people and rounds by invoking `LoadRegistry`, as an operator would.
  */
-export const loadSeasonRegistry = async (
-  baseUrl: string,
-  plan: SeasonPlan,
-  groups: EmulationGroups,
-): Promise<void> => {
+export const loadRegistry = async (baseUrl: string, registry: object): Promise<void> => {
   const response = await fetch(`${baseUrl}/2015-03-31/functions/LoadRegistry/invocations`, {
     method: "POST",
-    body: JSON.stringify(buildSeasonRegistry(plan, groups)),
+    body: JSON.stringify(registry),
   });
   const text = await response.text();
   if (!response.ok || response.headers.has("x-amz-function-error")) {

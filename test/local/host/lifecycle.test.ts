@@ -7,6 +7,7 @@ import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
+import { demoProvince } from "../../../infra/scenarios/demo/province/seed-bloc.ts";
 import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
 import { signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { startVerificationHost } from "../../../infra/local/host/verification-host.ts";
@@ -105,7 +106,7 @@ describe("an empty system", () => {
 });
 
 describe("the demo", () => {
-  it("has a season in progress and an issued decision once ready", async () => {
+  it("has a season and a bloc in progress, and an issued decision, once ready", async () => {
     await using folder = await createTempFolder();
     await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path, DEMO: "1" });
     const url = await host.ready();
@@ -116,6 +117,11 @@ describe("the demo", () => {
     expect(await fetchEmailsTo(url, demoUsers.chairman)).not.toEqual([]);
     const issued = await fetch(`${url}/verify/1/2022`);
     expect(await issued.text()).toContain("HTX Nam Yang");
+    const signInPage = await fetch(`${url}/_local/sign-in`);
+    expect(await signInPage.text()).toContain(demoProvince.leader);
+    const leader = await signedInBrowser(url, demoProvince.leader);
+    const { links: tasks } = await leader.open("/");
+    expect(tasks.map(({ href }) => href).join(" ")).toContain(`cluster=${demoProvince.bloc}`);
   });
 });
 

@@ -3,7 +3,7 @@ import { inspectFile } from "../../../functions/adapters/inspection/inspect-file
 import { scaleFigures, sumTotals } from "../../../infra/scenarios/season/award-table.ts";
 import { loadGroupsOf2021, inventedName } from "../../../infra/scenarios/season/clusters.ts";
 import { planSeason } from "../../../infra/scenarios/season/plan-season.ts";
-import { requiredSampleDocuments } from "../../../infra/scenarios/season/play-half-year.ts";
+import { requiredSampleDocuments } from "../../../infra/scenarios/demo/sample-documents.ts";
 import { buildSeasonRegistry } from "../../../infra/scenarios/season/season-registry.ts";
 import { nationalAwardCodes, awards } from "../../../schemas/catalogue/awards.ts";
 import { publishedAwardCounts } from "../../../schemas/catalogue/reports/published-award-counts.ts";

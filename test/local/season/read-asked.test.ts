@@ -5,6 +5,7 @@ const season = "2021-H1";
 
 it.each([
   [["2021-H1"], { season, scale: 1, json: false }],
+  [["provinces", "--json"], { season: "provinces", scale: 1, json: true }],
   [["2021-H1", "--json"], { season, scale: 1, json: true }],
   [["--scale", "2", "2021-H1"], { season, scale: 2, json: false }],
   [["2021-H1", "--scale=0.1", "--json"], { season, scale: 0.1, json: true }],
@@ -16,6 +17,7 @@ const refusals: readonly (readonly [readonly string[], RegExp])[] = [
   [[], /no season was named/],
   [["2021-H2"], /no season "2021-H2"/],
   [["2021-H1", "2021-H1"], /no season/],
+  [["provinces", "--scale", "2"], /provinces has no --scale/],
   [["2021-H1", "--fast"], /no flag --fast/],
   [["2021-H1", "--json=yes"], /no flag --json=yes/],
   ...["0", "-1", "1e3", "two", "", "21"].map(

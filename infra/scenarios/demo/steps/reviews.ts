@@ -51,19 +51,20 @@ const pollIntervalMs = 100;
 
 /**
  * Answers one nominee's review from the reviewer's emailed list and returns the review's path.
- * Returns "" if it was already answered.
+ * Returns "" if it was already answered, which `hasLeftStage` must tell for a provincial dossier.
  */
 export const reviewByMail = (
   baseUrl: string,
   address: string,
   nominee: string,
   answer: ReviewAnswer,
+  hasLeftStage = () => isAnswered(baseUrl, address, nominee),
 ): Promise<string> =>
   pollUntil(
     `the answer of ${address} about ${nominee}`,
     async () => {
       const path = findRowLink(await openReviews(baseUrl, address), nominee);
-      if (path === undefined) return (await isAnswered(baseUrl, address, nominee)) ? "" : undefined;
+      if (path === undefined) return (await hasLeftStage()) ? "" : undefined;
       const resultPage = await reviewByLink(baseUrl, path, answer);
       return resultPage.text.includes("Đã ghi ý kiến") ? path : undefined;
     },

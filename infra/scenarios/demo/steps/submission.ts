@@ -25,7 +25,7 @@ export const drawSubmission = async (
     return form && reviewer.send(list, (one) => one === form, { number, signer });
   });
 
-/** Uploads a file for a drawn submission, and returns the page once the file has been checked. */
+/** Uploads a file for a drawn submission or a meeting, and returns the page once the file has been checked. */
 export const uploadForSubmission = async (
   reviewer: SimulatedBrowser,
   page: BrowserPage,
@@ -109,14 +109,20 @@ export const recordAnswer = async (
   page: BrowserPage,
   answer: AnswerInput,
 ): Promise<BrowserPage> => {
+  const scan = await createSampleScan("Văn bản trả lời");
+  const uploaded = await uploadForSubmission(reviewer, page, "evidence", scan);
+  return reviewer.send(uploaded, ({ fields }) => fields.has("issuer"), answer);
+};
+
+/** An empty page that is marked as a sample. */
+export const createSampleScan = async (title: string) => {
   const blank = await PDFDocument.create({ updateMetadata: false });
   blank.addPage();
-  const uploaded = await uploadForSubmission(reviewer, page, "evidence", {
-    fileName: "Văn bản trả lời - bản quét mẫu.pdf",
+  return {
+    fileName: `${title} - bản quét mẫu.pdf`,
     mediaType: "application/pdf",
     bytes: await stampAsSample(await blank.save()),
-  });
-  return reviewer.send(uploaded, ({ fields }) => fields.has("issuer"), answer);
+  };
 };
 
 /** Stands in for printing, signing and scanning: marks the first page as a sample. */

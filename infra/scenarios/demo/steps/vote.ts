@@ -5,6 +5,8 @@ export type SessionPlan = {
   readonly opener: string;
   readonly season: string;
   readonly body: "cluster" | "council";
+  /** The id of the bloc that votes. */
+  readonly bloc?: string;
   readonly title: string;
   /** Names that must be on the list before it is opened. */
   readonly candidates: readonly string[];
@@ -31,8 +33,9 @@ export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<s
   const opener = await signedInBrowser(baseUrl, plan.opener);
   const existing = await opener.open(`/sessions/${id}`);
   if (existing.status === 200) return id;
+  const bloc = plan.bloc === undefined ? "" : `&cluster=${plan.bloc}`;
   const { page, nominations } = await pollUntil(`the list of ${plan.title}`, async () => {
-    const list = await opener.open(`/sessions/new?season=${plan.season}&body=${plan.body}`);
+    const list = await opener.open(`/sessions/new?season=${plan.season}&body=${plan.body}${bloc}`);
     const offered = list.forms.flatMap(({ fields }) => fields.getAll("nominations"));
     const chosen = plan.choose ? plan.choose(offered) : offered;
     return chosen && plan.candidates.every((name) => list.text.includes(name))
