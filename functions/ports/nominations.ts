@@ -85,10 +85,10 @@ export type NominationStore = {
   /** Lists the oldest unanswered objections, up to one page. */
   readonly listOpenObjections: () => Promise<Objection[]>;
   /**
-   * Lists the nominations that are published at the given time, those whose publication ends
-   * soonest first.
+   * Lists one page of the nominations that are published at the given time, those whose publication
+   * ends soonest first.
    */
-  readonly listPublished: (at: Instant) => Promise<PublishedNomination[]>;
+  readonly listPublished: (at: Instant, cursor?: string) => Promise<Page<PublishedNomination>>;
   /** Lists one page of an organisation's nominations, newest first. */
   readonly listByOwner: (
     ownerId: string,

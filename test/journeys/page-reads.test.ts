@@ -17,8 +17,6 @@ const storedNominations = { few: 1_000, many: 3_000 };
 const maxItems = 500;
 
 const wholeLists = [
-  // Ordered by name in memory. It holds only those who are published at the time.
-  "GET /nominees",
   // A download of up to 2,000 rows.
   "GET /desk/sheet.xlsx",
 ];
@@ -34,7 +32,8 @@ const wholePartitions = [
 /** Routes for which the seeded season has no record. Seed one for a new route, if you can. */
 const withoutRecord = [
   "/assets/{name}",
-  "/blocs/{year}/{bloc}", "/chair/{link}",
+  "/blocs/{year}/{bloc}",
+  "/chair/{link}",
   "/earlier-awards/{id}/files/{file}",
   "/facts/{link}/files/{file}",
   "/meetings/new",

@@ -170,7 +170,7 @@ export const nominationsInMemory = () => {
     },
     listObjections: () => Promise.resolve([]),
     listOpenObjections: () => Promise.resolve([]),
-    listPublished: () => Promise.resolve([]),
+    listPublished: () => Promise.resolve({ items: [] }),
     findDossier: (id, version) => Promise.resolve(dossiers.get(`${id} ${version}`)),
     listByOwner: (ownerId) => listed((nomination) => nomination.ownerId === ownerId),
     listCreatedSince: async (ownerId) =>

@@ -5,8 +5,12 @@ import type { NominationStore } from "../../ports/nominations.ts";
 import { listDeskAlerts } from "./desk/desk-alerts.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
+import { getCursorAttribute } from "./list-cursor.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
+
+/** With the units that it shows, the public list then reads fewer than 500 items. */
+const publishedPageSize = 400;
 
 /** Creates the nomination store's methods for published nominees and public objections to them. */
 export const createPublicationMethods = (
@@ -16,12 +20,17 @@ export const createPublicationMethods = (
     table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
   listOpenObjections: async () =>
     (await listDeskAlerts(table, Objection, "OBJECTION#")).toReversed(),
-  listPublished: (at) =>
-    table.queryAll(PublishedNomination, {
+  listPublished: (at, cursor) => {
+    // The range moves with the clock, and DynamoDB rejects a start key outside it.
+    const after = getCursorAttribute(cursor ?? "", "SK") ?? "";
+    return table.query(PublishedNomination, {
       partition: keys.published("", "").PK,
       prefix: at,
       throughPrefix: "9",
-    }),
+      limit: publishedPageSize,
+      cursor: after >= at && after < "9" ? cursor : undefined,
+    });
+  },
 });
 
 /**

@@ -12,18 +12,23 @@ const pageSize = 50;
 
 /**
  * Shows the public list of nominees currently open for objections. It is stored by closing day, so
- * it is read whole to order it by name.
+ * each batch that the store returns is ordered by name and cut into pages. `after` holds the offset
+ * in the batch and, after a dot, the batch's cursor.
  */
 export async function showNominees(
   { clock, nominations, registry }: DepsFrom<typeof dependencies>,
   { pageContext, query }: Pick<PageRequest, "pageContext" | "query">,
 ): Promise<Reply> {
-  const published = (await nominations.listPublished(clock.now()))
+  const [offset, cursor = ""] = (query.get("after") ?? "").split(".");
+  const batch = await nominations.listPublished(clock.now(), cursor);
+  const published = batch.items
     .filter(({ state }) => state !== "closed")
     .toSorted(
       (a, b) => compareNames(a.seasonId, b.seasonId) || compareNominees(a.nominee, b.nominee),
     );
-  const { items, next } = slicePage(published, pageSize, query.get("after"));
+  const { items, next: nextOffset } = slicePage(published, pageSize, offset);
+  const next =
+    nextOffset === undefined ? batch.next && `0.${batch.next}` : `${nextOffset}.${cursor}`;
   const [units, seasons] = await Promise.all([
     registry.findOrganisations([...new Set(items.map(({ nominee }) => nominee.organisationId))]),
     Promise.all([...new Set(items.map(({ seasonId }) => seasonId))].map(registry.findSeason)),

@@ -1,4 +1,6 @@
+// @module-tag full
 import { expect, it, onTestFinished } from "vitest";
+import { encodeCursor } from "../../../functions/adapters/dynamodb/list-cursor.ts";
 import { showNominees } from "../../../functions/objections/nominees/show-nominees.ts";
 import { aNominationInStage } from "../../support/a-nomination.ts";
 import { aPageRequest } from "../../support/a-request.ts";
@@ -6,12 +8,10 @@ import { anId } from "../../support/a-session.ts";
 import { parsePage } from "../../support/page-reader.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";
 
-it("lists the published nominees in Vietnamese order across its pages", async () => {
+/** Publishes the names in reverse, and returns the names that the list's pages show. */
+async function publishAndRead(names: readonly string[]) {
   const deps = await storedFixture();
   onTestFinished(() => deps.close());
-  const names = ["An", "Ân", "Dung", "Đông"].flatMap((word) =>
-    Array.from({ length: 13 }, (_, index) => `HTX ${word} ${index + 1}`),
-  );
   const published = { from: deps.clock.now(), until: "2022-10-20T16:59:59.999Z" };
   for (const [index, name] of names.toReversed().entries()) {
     const nominee = { kind: "collective", name, organisationId: "htx-po-ko" } as const;
@@ -19,12 +19,42 @@ it("lists the published nominees in Vietnamese order across its pages", async ()
     const after = aNominationInStage(deps.clock.now(), ["appraisal"], facts);
     await deps.nominations.save({ after, events: [] });
   }
+  const reads: number[] = [];
+  const listPublished: typeof deps.nominations.listPublished = async (...query) => {
+    const page = await deps.nominations.listPublished(...query);
+    reads.push(page.items.length);
+    return page;
+  };
+  const watched = { ...deps, nominations: { ...deps.nominations, listPublished } };
   const open = async (search: string) => {
     const request = { path: `/nominees${search}`, query: new URLSearchParams(search) };
-    return parsePage(await showNominees(deps, aPageRequest(request))).html;
+    return parsePage(await showNominees(watched, aPageRequest(request))).html;
   };
-  const first = await open("");
-  const second = await open(/href="\/nominees(\?[^"]+)"/u.exec(first)?.[1] ?? "");
-  const shown = [...(first + second).matchAll(/<th scope="row"><div>([^<]+)/gu)];
-  expect(shown.map(([, name]) => name)).toEqual(names);
+  const namesOn = (html: string) =>
+    [...html.matchAll(/<th scope="row"><div>([^<]+)/gu)].map(([, name]) => name);
+  const shown = [];
+  for (let search: string | undefined = ""; search !== undefined;) {
+    const html = await open(search);
+    shown.push(...namesOn(html));
+    search = /href="\/nominees(\?[^"]+)" rel="next"/u.exec(html)?.[1];
+  }
+  return { shown, reads, read: async (search: string) => namesOn(await open(search)) };
+}
+
+it("lists the published nominees in Vietnamese order across its pages", async () => {
+  const names = ["An", "Ân", "Dung", "Đông"].flatMap((word) =>
+    Array.from({ length: 13 }, (_, index) => `HTX ${word} ${index + 1}`),
+  );
+  const { shown, read } = await publishAndRead(names);
+  expect(shown).toEqual(names);
+  const cursorAt = (SK: string) => `0.${encodeCursor({ PK: "PUBLISHED", SK })}`;
+  for (const cursor of ["x", "0.x", cursorAt("2001-01-01T00:00:00.000Z#n-a"), cursorAt("z")])
+    expect(await read(`?after=${encodeURIComponent(cursor)}`)).toEqual(names.slice(0, 50));
+});
+
+it("reads at most 400 nominees for a page, and still lists everyone once", async () => {
+  const names = Array.from({ length: 403 }, (_, index) => `HTX ${index + 1}`);
+  const { shown, reads } = await publishAndRead(names);
+  expect(shown).toEqual([...names.slice(3), ...names.slice(0, 3)]);
+  expect(Math.max(...reads)).toBe(400);
 });
