@@ -3,6 +3,7 @@ import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { meritMessages } from "../../nominations/report-content/merit.messages.ts";
 import { normaliseMerit } from "../../nominations/report-content/merit.rules.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
@@ -53,7 +54,7 @@ export const EditMeritPage = ({ pageContext, decision, awardee, form }: Props) =
           <p>{stored === "" ? messages.storedNone : messages.stored(stored)}</p>
         </Notice>
       )}
-      <PageHead title={messages.title} caption={nominee.name} lead={messages.lead} />
+      <PageHead title={messages.title} caption={labelNominee(nominee)} lead={messages.lead} />
       <Form
         form={form}
         action={`${routes.decisionAmendment(decision.id, "merit")}?nomination=${nominationId}`}

@@ -2,6 +2,7 @@ import { shortAwardName, needsOnlyMerit } from "../../../schemas/catalogue/award
 import { isGeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CheckboxGroup } from "../../platform/components/forms/choices.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
@@ -54,7 +55,7 @@ export const DescribeNominationPage = (props: Props) => {
       <FormProblems form={form} />
       <PageHead
         title={title}
-        caption={`${step}${nomination.nominee.name}, ${shortAwardName(nomination.award)[language]}`}
+        caption={`${step}${labelNominee(nomination.nominee)}, ${shortAwardName(nomination.award)[language]}`}
         lead={
           isMeritOnly && part === "text" ? meritMessages[language].onlyLead : messages.leads[part]
         }

@@ -2,6 +2,7 @@ import { getAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { FactName } from "../../../schemas/nominations/assisted-writing.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
@@ -44,7 +45,7 @@ export const ConfirmFactsPage = (props: Props) => {
       <StatusNotice {...props} />
       <PageHead
         title={messages.title}
-        caption={`${nomination.nominee.name} · ${shortAwardName(nomination.award)[language]}`}
+        caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
         {...(canAnswer && { lead: messages.lead(writer, unit) })}
       />
       <Form form={form}>

@@ -7,6 +7,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { pendingHeadName } from "../dossier/checklist.rules.ts";
 import { missingAnswerPath, type MissingAnswer } from "../report-content/report.rules.ts";
@@ -54,7 +55,7 @@ export const AskHeadPage = (props: Props) => {
       <ConfirmationStatus {...props} />
       <PageHead
         title={messages.title}
-        caption={nomination.nominee.name}
+        caption={labelNominee(nomination.nominee)}
         {...(needsConfirmation && !isAwaitingHead && { lead: messages.ready })}
       />
       {needsScores && (

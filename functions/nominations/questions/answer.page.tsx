@@ -3,6 +3,7 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { QuestionList } from "../dossier-view/questions.page.tsx";
 import type { Question } from "../consultation/questions.rules.ts";
@@ -48,7 +49,7 @@ export const AnswerQuestionsPage = ({
       )}
       <PageHead
         title={messages.answerTitle}
-        caption={nomination.nominee.name}
+        caption={labelNominee(nomination.nominee)}
         lead={openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen}
       />
       {openQuestions.map(({ number, text, from, at }) => (

@@ -1,4 +1,5 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -37,7 +38,7 @@ export const AskOfficePage = (props: Props) => {
       )}
       <PageHead
         title={messages.askTitle}
-        caption={nomination.nominee.name}
+        caption={labelNominee(nomination.nominee)}
         lead={messages.askLead}
       />
       {consulted.length > 0 && <ConsultationList language={language} consulted={consulted} />}

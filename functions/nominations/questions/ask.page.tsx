@@ -1,4 +1,5 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -35,7 +36,7 @@ export const AskUnitPage = (props: Props) => {
       )}
       <PageHead
         title={messages.askTitle}
-        caption={nomination.nominee.name}
+        caption={labelNominee(nomination.nominee)}
         lead={messages.askLead(unit)}
       />
       {questions.length > 0 && <QuestionList questions={questions} />}

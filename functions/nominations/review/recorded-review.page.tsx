@@ -6,6 +6,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
 import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
@@ -43,7 +44,7 @@ export const RecordedReviewPage = ({ pageContext, recorded, tooLate, listUrl }: 
       )}
       <PageHead
         title={title}
-        caption={`${nomination.nominee.name} – ${getStageRule(stage.stage).title[language]}`}
+        caption={`${labelNominee(nomination.nominee)} – ${getStageRule(stage.stage).title[language]}`}
         lead={formatAnsweredBy(recorded, language)}
       />
       <SummaryList

@@ -1,6 +1,7 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -40,7 +41,7 @@ export const ScoreSelfPage = (props: Props) => {
       ) : (
         form.errors.length > 0 && <Notice kind="done" title={messages.kept} />
       )}
-      <PageHead title={messages.title} caption={nomination.nominee.name} lead={messages.lead} />
+      <PageHead title={messages.title} caption={labelNominee(nomination.nominee)} lead={messages.lead} />
       {nomination.state === "returned" && <ReturnReasonsNotice reasons={reasons} />}
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />
       <Form form={form}>

@@ -20,6 +20,7 @@ import {
 } from "../eligibility/eligibility.rules.ts";
 import {
   identifyPerson,
+  listAwardsMatchedByName,
   type NamesakeAnswers,
   type NomineeIdentity,
 } from "./identify-nominee.rules.ts";
@@ -84,13 +85,11 @@ export async function createDraftNomination(
   const { namesake, marks } = identity;
   const nominee = { ...input.nominee, ...(namesake !== undefined && { namesake }) };
   const pastAwards = selectNomineeAwards(nominee, awards, names);
-  const submittedAwards = await loadSubmittedAwards(
-    deps,
-    input,
-    owner.id,
-    nominee,
-    seasonNominations,
-  );
+  const isGuessed = isPerson && input.answers.whichPerson === undefined;
+  const submittedAwards = [
+    ...(await loadSubmittedAwards(deps, input, owner.id, nominee, seasonNominations)),
+    ...(isGuessed && isMeritCertificate(award) ? listAwardsMatchedByName(nominee, seasonNominations) : []),
+  ];
   const obstacles = [
     ...unitObstacles(owner, day),
     ...competenceObstacles({ ...input, legalChanges }, day),

@@ -1,6 +1,6 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Nominee } from "../../../schemas/nominations/nomination.ts";
-import { inferNamesake, isSamePosition } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { inferNamesake, isSameNominee, isSamePosition } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { isSameName } from "../../../schemas/values/normalise-text.ts";
 
 /** The value of `whichPerson` for the unit's first person of a name, who has no mark. */
@@ -57,7 +57,21 @@ export function identifyPerson(
     return { outcome: "identified", namesake: chosen, marks };
   const rivals = nominated.filter((other) => other.award === award).map(({ nominee }) => nominee);
   const { namesake, isCertain } = inferNamesake(person, known, rivals);
-  return isCertain || winners.length === 0
+  return isCertain || marks.length === 0
     ? { outcome: "identified", namesake, marks }
     : { outcome: "which-person", marks };
+}
+
+/**
+ * Lists the awards of the nominations that are this nominee's only by name. A draft's person cannot be
+ * changed, so a conflict even with another draft must show at the start, where the nominator can still deny it.
+ */
+export function listAwardsMatchedByName(
+  nominee: Pick<Nominee, "name" | "namesake" | "position">,
+  seasonNominations: UnitPeople["seasonNominations"],
+): AwardCode[] {
+  const own = seasonNominations.filter((other) => isSameNominee(other.nominee, nominee));
+  return own.some((other) => isSamePosition(other.nominee.position, nominee.position))
+    ? []
+    : own.map(({ award }) => award);
 }

@@ -8,6 +8,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { Checklist, DossierGap } from "../dossier/checklist.rules.ts";
 import type { Doubt } from "../report-content/doubts.rules.ts";
@@ -55,7 +56,7 @@ export const SubmitNominationPage = (props: Props) => {
       <Obstacles language={language} obstacles={obstacles} unitId={nomination.ownerId} />
       <PageHead
         title={title}
-        caption={`${nomination.nominee.name} · ${shortAwardName(nomination.award)[language]}`}
+        caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
         lead={messages.lead}
       />
       <UnaddressedReasons list={list} />

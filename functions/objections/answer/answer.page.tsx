@@ -8,6 +8,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
@@ -49,7 +50,7 @@ export const AnswerObjectionsPage = (props: Props) => {
       )}
       <PageHead
         title={messages.title}
-        caption={`${nomination.nominee.name} · ${shortAwardName(nomination.award)[language]}`}
+        caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
         {...(first && { lead: messages.lead })}
       />
       {first ? (

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { loadPastAwards } from "../../../../functions/nominations/eligibility/past-awards.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
+import { submitNomination } from "../../../../functions/nominations/submit/submit-nomination.ts";
 import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { aBallotRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -61,6 +62,22 @@ describe("people of one name in one unit", () => {
       "Thủ kho",
       undefined,
     ]);
+  });
+
+  it("are asked about while the first is a draft, because a later draft cannot change its person", async () => {
+    await start(1, "MERIT_CHAIR", "Giám đốc");
+    expect((await start(2, "MERIT_BCH", "Thủ kho")).text).toContain("Nếu đây là người khác");
+    expect((await start(2, "MERIT_BCH", "Thủ kho", { anotherPerson: "yes" })).status).toBe(303);
+    expect((await start(3, "MEDAL_COOP", "Lái xe")).text).toContain("Đây là ai?");
+    expect((await start(3, "MEDAL_COOP", "Lái xe", { anotherPerson: "yes" })).status).toBe(303);
+    expect((await start(4, "MERIT_BCH", "Giám đốc")).status).toBe(303);
+    expect(await Promise.all([2, 3, 4].map(markOf))).toEqual(["Thủ kho", "Lái xe", undefined]);
+  });
+
+  it("have their positions on the page that submits a draft", async () => {
+    await start(1, "MERIT_CHAIR", "Thủ kho");
+    const request = aSignedInRequest(signedInAs("hoa"), { params: { id: anId("n", 1) } });
+    expect(parsePage(await submitNomination(deps, request)).text).toContain(`${name} (Thủ kho) ·`);
   });
 
   it("keep their own awards, also of one year, and after a change of position", async () => {
