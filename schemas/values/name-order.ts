@@ -20,6 +20,13 @@ export function compareUnitNames(a: string, b: string): number {
   return compareNames(abbreviate(a), abbreviate(b));
 }
 
+type Alliance = { readonly name: string; readonly province: string };
+
+/** Compares provincial alliances by place, so that "thành phố" and "tỉnh" do not split a list. */
+export function compareAlliances(a: Alliance, b: Alliance): number {
+  return compareNames(a.province, b.province) || compareUnitNames(a.name, b.name);
+}
+
 /** Compares people as Vietnamese lists do: by the given name, which comes last, then by the rest. */
 export function comparePersonNames(a: string, b: string): number {
   const [first, second] = [stripTitles(a), stripTitles(b)];

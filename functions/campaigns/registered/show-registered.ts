@@ -4,7 +4,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { compareUnitNames } from "../../../schemas/values/name-order.ts";
+import { compareAlliances, compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { resolveRegistrationScope } from "./registration-scope.ts";
@@ -65,7 +65,7 @@ const loadAllianceRows = async (
     registry.findPledges(year, ids),
   ]);
   return alliances
-    .toSorted((a, b) => compareUnitNames(a.name, b.name))
+    .toSorted(compareAlliances)
     .map((alliance) => ({
       alliance,
       own: own.find(({ organisationId }) => organisationId === alliance.id),

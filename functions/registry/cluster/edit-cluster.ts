@@ -1,7 +1,7 @@
 import type { Cluster } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { Line } from "../../../schemas/primitives.ts";
-import { compareUnitNames } from "../../../schemas/values/name-order.ts";
+import { compareAlliances } from "../../../schemas/values/name-order.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
@@ -45,7 +45,7 @@ export function editCluster(
     const today = toLocalDate(clock.now());
     const alliances = (await registry.listAlliances())
       .filter((alliance) => isInForce(alliance, today) || existing?.members.includes(alliance.id))
-      .toSorted((a, b) => compareUnitNames(a.name, b.name));
+      .toSorted(compareAlliances);
     const yearClusters = await registry.listClusters(year);
     // A new cluster that is sent twice is not its own rival.
     const ownId = id ?? yearClusters.find((other) => isRepeatOf(other, form))?.id;

@@ -3,7 +3,7 @@ import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { normaliseForSearch, slugify } from "../../../schemas/values/normalise-text.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
-import { compareUnitNames } from "../../../schemas/values/name-order.ts";
+import { compareAlliances } from "../../../schemas/values/name-order.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type FormState, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { reasonField } from "../editing/reason-field.rules.ts";
@@ -29,7 +29,7 @@ export const mergeForm = (
   const messages = mergeMessages[language];
   const { errors } = messages;
   const options = alliances
-    .toSorted((a, b) => compareUnitNames(a.name, b.name))
+    .toSorted(compareAlliances)
     .map(({ id, name }) => ({ value: id, label: name }));
   const texts = (name: "from" | "name" | "province" | "reason") => ({
     label: messages[name],

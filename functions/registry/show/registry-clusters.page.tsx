@@ -1,5 +1,5 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { compareUnitNames } from "../../../schemas/values/name-order.ts";
+import { compareAlliances } from "../../../schemas/values/name-order.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { scaleMessages } from "../scale/scale.messages.ts";
@@ -47,11 +47,11 @@ export const RegistryClusters = ({
             <details>
               <summary>{subjectMessages[language].allianceCount(members.length)}</summary>
               <ul>
-                {members
-                  .map(nameOf)
-                  .toSorted(compareUnitNames)
+                {alliances
+                  .filter(({ id }) => members.includes(id))
+                  .toSorted(compareAlliances)
                   .map((member) => (
-                    <li>{member}</li>
+                    <li>{member.name}</li>
                   ))}
               </ul>
             </details>

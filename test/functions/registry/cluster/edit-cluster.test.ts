@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { editCluster } from "../../../../functions/registry/cluster/edit-cluster.ts";
+import { mergeAlliances } from "../../../../functions/registry/merge/merge-alliances.ts";
+import { Organisation } from "../../../../schemas/registry/registry.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
@@ -67,4 +69,23 @@ describe("the clusters of a year", () => {
     await expect(requestCluster("x", "new")).rejects.toMatchObject({ name: "NotFound" });
     await expect(requestCluster("2023", "khac")).rejects.toMatchObject({ name: "NotFound" });
   });
+});
+
+it("offers a city's alliance among the provinces', not before them", async () => {
+  const city = {
+    id: "lm-hai-phong",
+    kind: "provincial-alliance",
+    name: "Liên minh HTX thành phố Hải Phòng",
+    province: "Hải Phòng",
+    from: "2020-01-01",
+  } as const;
+  await deps.registry.saveEdit(
+    { organisations: [Organisation.parse(city)] },
+    { kind: "corrected", actor: { kind: "system" }, facts: {} },
+  );
+  const merger = await mergeAlliances(deps, aSignedInRequest(signedInAs("admin")));
+  for (const { body } of [await requestCluster("2023", "new"), merger])
+    expect([...String(body).matchAll(/name="members" value="([^"]+)"/gu)].map(([, id]) => id).join()).toContain(
+      "lm-gia-lai,lm-hai-phong,lm-kon-tum",
+    );
 });
