@@ -64,13 +64,11 @@ const loadAllianceRows = async (
     registry.findOrganisations(ids),
     registry.findPledges(year, ids),
   ]);
-  return alliances
-    .toSorted(compareAlliances)
-    .map((alliance) => ({
-      alliance,
-      own: own.find(({ organisationId }) => organisationId === alliance.id),
-      pledged: sums.find(({ allianceId }) => allianceId === alliance.id)?.pledged ?? 0,
-    }));
+  return alliances.toSorted(compareAlliances).map((alliance) => ({
+    alliance,
+    own: own.find(({ organisationId }) => organisationId === alliance.id),
+    pledged: sums.find(({ allianceId }) => allianceId === alliance.id)?.pledged ?? 0,
+  }));
 };
 
 export const handler = page({

@@ -41,7 +41,11 @@ export const ScoreSelfPage = (props: Props) => {
       ) : (
         form.errors.length > 0 && <Notice kind="done" title={messages.kept} />
       )}
-      <PageHead title={messages.title} caption={labelNominee(nomination.nominee)} lead={messages.lead} />
+      <PageHead
+        title={messages.title}
+        caption={labelNominee(nomination.nominee)}
+        lead={messages.lead}
+      />
       {nomination.state === "returned" && <ReturnReasonsNotice reasons={reasons} />}
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />
       <Form form={form}>

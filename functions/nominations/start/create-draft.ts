@@ -88,7 +88,9 @@ export async function createDraftNomination(
   const isGuessed = isPerson && input.answers.whichPerson === undefined;
   const submittedAwards = [
     ...(await loadSubmittedAwards(deps, input, owner.id, nominee, seasonNominations)),
-    ...(isGuessed && isMeritCertificate(award) ? listAwardsMatchedByName(nominee, seasonNominations) : []),
+    ...(isGuessed && isMeritCertificate(award)
+      ? listAwardsMatchedByName(nominee, seasonNominations)
+      : []),
   ];
   const obstacles = [
     ...unitObstacles(owner, day),

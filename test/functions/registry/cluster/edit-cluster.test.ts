@@ -85,7 +85,7 @@ it("offers a city's alliance among the provinces', not before them", async () =>
   );
   const merger = await mergeAlliances(deps, aSignedInRequest(signedInAs("admin")));
   for (const { body } of [await requestCluster("2023", "new"), merger])
-    expect([...String(body).matchAll(/name="members" value="([^"]+)"/gu)].map(([, id]) => id).join()).toContain(
-      "lm-gia-lai,lm-hai-phong,lm-kon-tum",
-    );
+    expect(
+      [...String(body).matchAll(/name="members" value="([^"]+)"/gu)].map(([, id]) => id).join(),
+    ).toContain("lm-gia-lai,lm-hai-phong,lm-kon-tum");
 });
