@@ -40,7 +40,7 @@ export function editProvinceSeason(deps: SeasonDeps, request: AuthorisedRequest)
     return serveForm(request, {
       form: provinceSeasonForm(language, context),
       stored: existing && toSeasonInput(existing),
-      defaults: suggestSeason(alliance, seasons[0], today),
+      defaults: existing ? undefined : suggestSeason(alliance, seasons[0], today),
       render: (form) =>
         existing
           ? EditProvinceSeasonPage({ pageContext, alliance, season: existing, form })

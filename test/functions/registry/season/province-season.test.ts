@@ -87,6 +87,14 @@ it("edits a season under its id, and refuses the name of another", async () => {
   await expect(post({}, id, "binh")).rejects.toThrow("was not found");
 });
 
+it("starts the edit form with the season's own name and days", async () => {
+  await post({ opens: "2022-11-01" });
+  const request = aSignedInRequest(signedInAs("lan"), { params: { season: id } });
+  const { html } = parsePage(await editProvinceSeason(deps, request));
+  for (const value of ["Năm 2022", "01/11/2022", "15/12/2022"])
+    expect(html).toContain(`value="${value}"`);
+});
+
 it("moves recent seasons to the successor of a merged alliance", async () => {
   const old = aProvincialSeason({ id: "lm-kon-tum-2019", year: 2019 });
   await deps.importRegistryFile(RegistryFile.parse({ seasons: [old, aProvincialSeason()] }));
