@@ -18,6 +18,7 @@ import {
 } from "../word-parts.rules.ts";
 import {
   type AwardResult,
+  describeChangedAwards,
   type ProvinceRecords,
   summariseAwards,
 } from "./province-report.rules.ts";
@@ -83,12 +84,16 @@ function describeAwards(records: ProvinceRecords): string[] {
   ];
 }
 
-function describeResult({ award, proposed, granted, refused, unanswered }: AwardResult): string {
+function describeResult(result: AwardResult): string {
+  const { award, proposed, granted, refused, unanswered } = result;
+  const { gained, lost } = describeChangedAwards(result);
   if (getAward(award).grantor === "provincial-alliance")
     return `đã tặng cho ${formatRecipients(granted)}`;
   return [
     totalGranted(proposed) > 0 && `đã trình ${formatRecipients(proposed)}`,
-    totalGranted(granted) > 0 && `${formatRecipients(granted)} được tặng`,
+    totalGranted(granted) > 0 &&
+      `${formatRecipients(granted)} được tặng${gained === false ? "" : ` (trong đó ${gained})`}`,
+    lost,
     refused > 0 && `${formatCount(refused)} trường hợp không được tặng`,
     unanswered > 0 && `${formatCount(unanswered)} trường hợp đang chờ trả lời`,
   ]

@@ -7,6 +7,7 @@ import {
   type OutsideGrant,
 } from "../grants/outside-grant.rules.ts";
 import type { GrantCounts } from "../results/results.rules.ts";
+import { formatCount } from "../word-parts.rules.ts";
 
 /** A province's records for the awards of one year, whenever they were sent or answered. */
 export type ProvinceRecords = {
@@ -24,8 +25,11 @@ export type AwardResult = {
   readonly award: AwardCode;
   /** Zero for the alliance's own award, which it proposes to nobody. */
   readonly proposed: GrantCounts;
-  /** Includes nominees who were proposed for another award. */
   readonly granted: GrantCounts;
+  /** How many of `granted` were proposed for another award. */
+  readonly proposedForOther: number;
+  /** How many of `proposed` were granted another award. */
+  readonly grantedOther: number;
   readonly refused: number;
   readonly unanswered: number;
 };
@@ -42,6 +46,12 @@ export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[
         outcome: outcomes.find(({ entry }) => entry === index),
       }));
     });
+  const counted = new Set(grants.map(({ earlierAwardId }) => earlierAwardId));
+  const changes = entries.flatMap(({ award, outcome: { granted } = {} }) =>
+    granted && granted.award !== award && counted.has(granted.earlierAwardId)
+      ? { from: award, to: granted.award }
+      : [],
+  );
   return awardCodes.flatMap((award) => {
     const proposed = entries.filter((entry) => entry.award === award);
     const granted = grants.filter((grant) => grant.award === award);
@@ -50,8 +60,20 @@ export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[
       award,
       proposed: countRecipients(proposed),
       granted: countRecipients(granted),
+      proposedForOther: changes.filter(({ to }) => to === award).length,
+      grantedOther: changes.filter(({ from }) => from === award).length,
       refused: proposed.filter(({ outcome }) => outcome && !outcome.granted).length,
       unanswered: proposed.filter(({ outcome }) => !outcome).length,
     };
   });
 }
+
+/** Explains why an award's counts do not add up to its proposals. A part is false if it does not apply. */
+export const describeChangedAwards = ({
+  proposedForOther,
+  grantedOther,
+}: AwardResult): Record<"gained" | "lost", string | false> => ({
+  gained:
+    proposedForOther > 0 && `${formatCount(proposedForOther)} trường hợp được trình hình thức khác`,
+  lost: grantedOther > 0 && `${formatCount(grantedOther)} trường hợp được tặng hình thức khác`,
+});

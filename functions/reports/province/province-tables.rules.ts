@@ -5,7 +5,11 @@ import { compareNominees } from "../../../schemas/values/name-order.ts";
 import { nameProvince } from "../../nominations/province-submission/draw/submission-document.rules.ts";
 import type { OutsideGrant } from "../grants/outside-grant.rules.ts";
 import { totalGranted } from "../results/results.rules.ts";
-import { type ProvinceRecords, summariseAwards } from "./province-report.rules.ts";
+import {
+  describeChangedAwards,
+  type ProvinceRecords,
+  summariseAwards,
+} from "./province-report.rules.ts";
 
 /** Builds the report's appendix, without the tables that would be empty. */
 export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
@@ -22,19 +26,7 @@ export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
         pledged,
       ]),
     }),
-    withTotals({
-      caption: "Kết quả trình cấp trên khen thưởng",
-      columns: ["Danh hiệu, hình thức", "Đã trình", "Được tặng", "Không được tặng", "Chờ trả lời"],
-      rows: summariseAwards(records)
-        .filter(({ award }) => getAward(award).grantor !== "provincial-alliance")
-        .map(({ award, proposed, granted, refused, unanswered }) => [
-          nameProvince(getAward(award).name.vi, alliance),
-          totalGranted(proposed),
-          totalGranted(granted),
-          refused,
-          unanswered,
-        ]),
-    }),
+    withTotals(buildProposalTable(records)),
     {
       caption: "Tập thể, cá nhân được khen thưởng",
       columns: ["Tên tập thể, cá nhân", "Đơn vị", "Danh hiệu, hình thức", "Quyết định"],
@@ -50,6 +42,35 @@ export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
     },
   ];
   return tables.filter(({ rows }) => rows.length > 0);
+}
+
+function buildProposalTable(records: ProvinceRecords): WordTable {
+  const results = summariseAwards(records).filter(
+    ({ award }) => getAward(award).grantor !== "provincial-alliance",
+  );
+  const notes = results.map((result) =>
+    Object.values(describeChangedAwards(result)).filter(Boolean).join("; "),
+  );
+  const hasNotes = notes.some(Boolean);
+  return {
+    caption: "Kết quả trình cấp trên khen thưởng",
+    columns: [
+      "Danh hiệu, hình thức",
+      "Đã trình",
+      "Được tặng",
+      "Không được tặng",
+      "Chờ trả lời",
+      ...(hasNotes ? ["Ghi chú"] : []),
+    ],
+    rows: results.map(({ award, proposed, granted, refused, unanswered }, index) => [
+      nameProvince(getAward(award).name.vi, records.alliance),
+      totalGranted(proposed),
+      totalGranted(granted),
+      refused,
+      unanswered,
+      ...(hasNotes ? [notes[index] ?? ""] : []),
+    ]),
+  };
 }
 
 const withTotals = (table: WordTable): WordTable => ({

@@ -100,12 +100,14 @@ it("reports the year's blocs, pledges, proposals and grants", async () => {
   );
   expect(text.filter((line) => /^- (Giấy|Bằng|Cờ)/u.test(line))).toEqual([
     "- Giấy khen của Liên minh Hợp tác xã tỉnh Kon Tum: đã tặng cho 02 cá nhân.",
-    "- Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh Kon Tum: đã trình 02 tập thể; 01 tập thể được tặng; 01 trường hợp không được tặng; 01 trường hợp đang chờ trả lời.",
-    "- Cờ thi đua của Ủy ban nhân dân tỉnh Kon Tum: đã trình 02 tập thể; 01 tập thể được tặng.",
+    "- Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh Kon Tum: đã trình 02 tập thể; 01 tập thể được tặng (trong đó 01 trường hợp được trình hình thức khác); 01 trường hợp không được tặng; 01 trường hợp đang chờ trả lời.",
+    "- Cờ thi đua của Ủy ban nhân dân tỉnh Kon Tum: đã trình 02 tập thể; 01 tập thể được tặng; 01 trường hợp được tặng hình thức khác.",
   ]);
   const cells = text.join("|");
   expect(cells).toContain("Khối thi đua số 2|Liên minh HTX tỉnh Kon Tum|4|1|Cộng||16|3");
-  expect(cells).toContain("tỉnh Kon Tum|2|1|0|0|Cộng|4|2|1|1");
+  expect(cells).toContain(
+    "tỉnh Kon Tum|2|1|0|0|01 trường hợp được tặng hình thức khác|Cộng|4|2|1|1",
+  );
   expect(cells).toMatch(/Vũ Văn Ân\|HTX mẫu 01.*An Thị Yến/u);
   expect(cells).not.toMatch(/Ghi Nhầm|Hợp tác xã Việt Nam|LMHTXVN/iu);
 });
