@@ -10,7 +10,7 @@ export const letterMessages = {
     nominee: "Đối tượng đề nghị",
     figures: "Kết quả bằng số",
     earlier: "Các hình thức khen thưởng đã được nhận",
-    points: "Bảng tự chấm điểm theo thang điểm của cụm",
+    points: (isBloc: boolean) => `Bảng tự chấm điểm theo thang điểm của ${isBloc ? "khối" : "cụm"}`,
     total: (points: number, most: number) => `Tổng số điểm: ${points} trên ${most}.`,
     pointColumns: [
       { title: "Tiêu chí", share: 6.4 },

@@ -10,6 +10,7 @@ import type { Actor, NominationEvent } from "../../../schemas/nominations/event.
 import type { LetterDocument, LetterSection } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import {
   listAnsweredQuestions,
@@ -99,7 +100,7 @@ export const buildAchievementReport = (facts: SubmissionDocumentInput): LetterDo
           },
         ]
       : []),
-    ...selfScoreSection(nomination.scoreSheet),
+    ...selfScoreSection(nomination),
     { heading: messages.earlier, paragraphs: toLetterParagraphs(nomination.earlierAwards) },
   ];
   const form = submissionLetterTemplates[owner.kind];
@@ -125,14 +126,14 @@ export const buildAchievementReport = (facts: SubmissionDocumentInput): LetterDo
 };
 
 /** Builds the section with the unit's self-scores, once every criterion has points. */
-const selfScoreSection = (sheet: Nomination["scoreSheet"]): readonly LetterSection[] => {
-  const lines = sheet?.lines ?? [];
+const selfScoreSection = (nomination: Nomination): readonly LetterSection[] => {
+  const lines = nomination.scoreSheet?.lines ?? [];
   const total = sumScoreColumn(lines, "self");
   if (total === undefined) return [];
   const maxPoints = lines.reduce((sum, { criterion }) => sum + criterion.most, 0);
   return [
     {
-      heading: messages.points,
+      heading: messages.points(isProvincial(nomination)),
       paragraphs: [messages.total(total, maxPoints)],
       table: {
         columns: [...messages.pointColumns],

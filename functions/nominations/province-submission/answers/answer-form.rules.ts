@@ -47,10 +47,11 @@ export function answerForm(language: Language, submission: ProvinceSubmission, t
     };
   };
   const otherAwards: Record<`award-${string}`, FieldDefinition<AwardCode | undefined>> = {};
-  for (const [index, entry] of submission.entries.entries())
+  for (const [index, entry] of submission.entries.entries()) {
+    const { label = entry.name, hint: proposed } = options[index] ?? {};
     otherAwards[otherAwardField(entryKey(entry, index))] = field.optional(
       field.choice({
-        label: options[index]?.label ?? entry.name,
+        label: proposed === undefined ? label : messages.proposedFor(label, proposed),
         as: "select",
         options: listOtherAwards(entry).map((value) => ({
           value,
@@ -58,6 +59,7 @@ export function answerForm(language: Language, submission: ProvinceSubmission, t
         })),
       }),
     );
+  }
   const facts = {
     number: field.line({
       label: messages.number,
@@ -77,7 +79,8 @@ export function answerForm(language: Language, submission: ProvinceSubmission, t
     const { granted = [], refused = [] } = values;
     const twice = options.find(({ value }) => granted.includes(value) && refused.includes(value));
     const unticked = options.filter(
-      ({ value }) => values[otherAwardField(value)] !== undefined && !granted.includes(value),
+      ({ value }) =>
+        values[otherAwardField(value)] !== undefined && values.granted?.includes(value) === false,
     );
     return {
       ...Object.fromEntries(
