@@ -94,6 +94,8 @@ export const MinutesDocument = Letterhead.omit({ place: true }).extend({
   rounds: z.array(MinutesRound).min(1),
   /** How the chair broke a tie that remained after the last round. */
   chairDecision: z.array(longLine).min(1).optional(),
+  /** Heads `chairDecision` if someone other than the chair breaks this body's ties. */
+  tieHeading: shortLine.optional(),
   /** The statement required when a unanimous result reveals the votes. */
   unanimous: longLine.optional(),
   /** The reasons for returning nominees, anonymous and unordered. */

@@ -190,7 +190,7 @@ const layoutVote = (content: MinutesDocument, layout: MinutesLayout): LayoutBloc
     ...rounds.flatMap((round) => layoutRound(round, layout)),
     ...(chairDecision
       ? [
-          ...keepWithNext(layout.prose(["Quyết định của chủ tọa"], "bold")),
+          ...keepWithNext(layout.prose([content.tieHeading ?? "Quyết định của chủ tọa"], "bold")),
           ...layout.prose(chairDecision),
         ]
       : []),

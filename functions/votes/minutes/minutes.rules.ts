@@ -35,6 +35,7 @@ import { buildLegalRegister, selectLegalRows } from "../../../schemas/law/legal-
 import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { withCorrectedMeeting } from "../session/meeting.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 
 /**
  * Builds the minutes of an announced session from its stored data, ready to be rendered and signed.
@@ -81,6 +82,7 @@ const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
     threshold: describeThresholds(session),
     rounds: results.map((result) => buildMinutesRound(session, result)),
     ...(chairDecision.length > 0 && { chairDecision }),
+    ...(allianceName !== undefined && { tieHeading: blocVoteMessages.vi.tie.decision }),
     ...(unanimous.length > 0 && { unanimous: messages.unanimous(unanimous.join("; ")) }),
     ...(returned.length > 0 && {
       returned: returned.map(({ name, reasons }) => ({

@@ -210,7 +210,7 @@ const CountingRules = ({ session }: CountingRulesProps) => {
           <ul>
             {describeVoteRule(
               sessionRule(session, award, day),
-              hasLimitedPlaces({ award }),
+              { hasPlaces: hasLimitedPlaces({ award }), isBloc: session.allianceId !== undefined },
               language,
             ).map((line) => (
               <li>{line}</li>

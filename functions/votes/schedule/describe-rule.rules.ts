@@ -1,5 +1,6 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { openingMessages } from "./opening.messages.ts";
 
 /** Describes the share of votes that a nominee needs, as a sentence without a full stop. */
@@ -33,14 +34,15 @@ export const describeRuleSource = (
  */
 export const describeVoteRule = (
   rule: VoteRule,
-  hasPlaces: boolean,
+  { hasPlaces, isBloc }: { readonly hasPlaces: boolean; readonly isBloc: boolean },
   language: Language,
 ): string[] => {
   const messages = openingMessages[language].preview;
+  const lastTie = isBloc ? blocVoteMessages[language].tie.rule : messages.rounds(rule.rounds);
   return [
     `${describePassingShare(rule.passing, language)}, ${messages.basis[rule.absent][rule.basis]}.`,
     messages.returning(rule.returning.parts, rule.returning.of),
-    ...(hasPlaces ? [messages.ties[rule.ties], messages.rounds(rule.rounds)] : []),
+    ...(hasPlaces ? [messages.ties[rule.ties], lastTie] : []),
     describeRuleSource(rule, language),
   ];
 };

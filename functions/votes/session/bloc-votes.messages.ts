@@ -33,6 +33,12 @@ export const blocVoteMessages = defineMessages({
     tie: {
       lead: (bloc: string) =>
         `${bloc} đã bỏ phiếu. Các đơn vị dưới đây xếp ngang nhau, nên Liên minh HTX tỉnh chọn và ghi lý do.`,
+      rule: "Nếu vẫn ngang nhau thì Liên minh HTX tỉnh chọn và ghi lý do, không bỏ phiếu lại.",
+      waiting: "Chờ Liên minh tỉnh quyết định",
+      asked: (names: string) =>
+        `Các đơn vị sau xếp ngang nhau: ${names}. Liên minh HTX tỉnh đã được mời chọn qua thư; biên bản có ở đây sau quyết định đó.`,
+      decision: "Quyết định của Liên minh tỉnh",
+      recorded: "Đã ghi quyết định của Liên minh tỉnh",
       flag: "Cờ thi đua",
       merit: "Bằng khen",
       none: "Không đề nghị",
@@ -65,6 +71,12 @@ export const blocVoteMessages = defineMessages({
     tie: {
       lead: (bloc) =>
         `${bloc} has voted. The units below rank equal, so the provincial alliance chooses and gives a reason.`,
+      rule: "If ranks are still equal, the provincial alliance chooses and gives a reason. There is no second round.",
+      waiting: "Waiting for the provincial alliance’s choice",
+      asked: (names) =>
+        `These units rank equal: ${names}. The provincial alliance was asked by email to choose; the minutes appear here after that.`,
+      decision: "The provincial alliance’s choice",
+      recorded: "The provincial alliance’s choice is recorded",
       flag: "Flag",
       merit: "Certificate",
       none: "Not proposed",

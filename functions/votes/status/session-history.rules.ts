@@ -4,6 +4,7 @@ import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { sessionActionMessages } from "../schedule/session-actions.messages.ts";
 import { listSeatHandovers } from "../seats/seats.rules.ts";
 import { seatMessages } from "../seats/seats.messages.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 
 type SessionFact = { readonly label: string; readonly value: string };
 
@@ -72,7 +73,10 @@ export const buildSessionHistory = (
     ...(chairDecision
       ? [
           {
-            label: messages.chair,
+            label:
+              session.allianceId === undefined
+                ? messages.chair
+                : blocVoteMessages[language].tie.decision,
             value: `${messages.chairBy(chairDecision.name, formatTime(chairDecision.at))}\n${chairDecision.reason}`,
           },
         ]

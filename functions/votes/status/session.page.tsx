@@ -27,13 +27,14 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { sessionActionMessages } from "../schedule/session-actions.messages.ts";
 import { SessionResultSection, WinnersCard } from "./session-result.page.tsx";
 import { buildSessionHistory } from "./session-history.rules.ts";
-import { sessionStateShapes } from "./sessions.page.tsx";
+import { labelSessionState, sessionStateShapes } from "./sessions.page.tsx";
 import { sessionMessages } from "../session/sessions.messages.ts";
 import { UndeliveredMailNotice } from "./unreached.page.tsx";
 import { SessionAbsence, SessionActions } from "./session-actions.page.tsx";
 import { meetingMessages } from "../session/meeting.messages.ts";
 import { SilentVoteNotice } from "../turnout/silence.page.tsx";
 import type { Silence } from "../turnout/silence.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { CancelledNotice } from "./cancelled-notice.page.tsx";
 
 type Props = {
@@ -113,7 +114,7 @@ export const SessionPage = (props: Props) => {
             value: (
               <StateTag
                 shape={ended ? "half" : sessionStateShapes[displayState]}
-                text={ended ? show.ended : messages.states[displayState]}
+                text={ended ? show.ended : labelSessionState(session, displayState, language)}
               />
             ),
           },
@@ -190,6 +191,8 @@ const hasVotingEnded = ({ session: { state, closedEarly, round }, box }: Props):
 const StateNotice = (props: Props) => {
   const { pageContext, session, names, displayState } = props;
   const { show, states } = sessionMessages[pageContext.language];
+  const describeTie =
+    session.allianceId === undefined ? show.tied : blocVoteMessages[pageContext.language].tie.asked;
   switch (displayState) {
     case "called":
       return (
@@ -213,9 +216,9 @@ const StateNotice = (props: Props) => {
       );
     case "tied":
       return (
-        <Notice kind="info" title={states.tied}>
+        <Notice kind="info" title={labelSessionState(session, "tied", pageContext.language)}>
           <p>
-            {show.tied(
+            {describeTie(
               findFinalTie(session)
                 ?.tied.filter(({ nominationId }) => !withdrawnIds(session).has(nominationId))
                 .map(({ name }) => name)

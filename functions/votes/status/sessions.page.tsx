@@ -1,4 +1,4 @@
-import type { Instant } from "../../../schemas/primitives.ts";
+import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
@@ -15,6 +15,7 @@ import { OwnBallotForm } from "./own-ballot.page.tsx";
 import { sessionMessages } from "../session/sessions.messages.ts";
 import type { SilentVote } from "../../../schemas/runtime/operation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { SilentVoteNotices } from "../turnout/silence.page.tsx";
 
 /** A season with its visible sessions and the bodies for which the viewer may open one. */
@@ -94,7 +95,7 @@ export const SessionsPage = ({
               state: (
                 <StateTag
                   shape={sessionStateShapes[sessionDisplayState(session, now)]}
-                  text={messages.states[sessionDisplayState(session, now)]}
+                  text={labelSessionState(session, sessionDisplayState(session, now), language)}
                 />
               ),
             }))}
@@ -135,3 +136,13 @@ export const SessionsPage = ({
     </Layout>
   );
 };
+
+/** A bloc's tie waits for its province's reviewer, not for the chair. */
+export const labelSessionState = (
+  { allianceId }: Pick<SessionSummary, "allianceId">,
+  state: SessionDisplayState,
+  language: Language,
+): string =>
+  state === "tied" && allianceId !== undefined
+    ? blocVoteMessages[language].tie.waiting
+    : sessionMessages[language].states[state];

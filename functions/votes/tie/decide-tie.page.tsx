@@ -143,10 +143,12 @@ export const TieDecidedPage = ({
         ? `${name} (${blocVoteMessages[language].tie.merit})`
         : name,
     );
+  const title =
+    session.allianceId === undefined ? messages.doneTitle : blocVoteMessages[language].tie.recorded;
   return (
-    <Layout pageContext={pageContext} title={messages.doneTitle}>
+    <Layout pageContext={pageContext} title={title}>
       <PageHead title={session.title} caption={session.bodyName} />
-      <Notice kind={isRepeatSubmission ? "info" : "done"} title={messages.doneTitle}>
+      <Notice kind={isRepeatSubmission ? "info" : "done"} title={title}>
         <p>{messages.done(decision.name, formatDateTime(decision.at, language))}</p>
         {isRepeatSubmission && <p>{messages.already}</p>}
       </Notice>

@@ -111,6 +111,8 @@ it("lets the reviewer choose between equal ranks, at the last flag and the last 
     await deps.cast(unit, nominees, (nominee) => unit <= 4 || nominee !== 1 + (unit % 4));
   expect(await deps.count()).toMatchObject({ outcome: "tied" });
   await askChair(deps, { sessionId: deps.sessionId, taskToken: "tie" });
+  const readSession = async () => parsePage(await showSession(deps, sessionRequest("lan"))).text;
+  const whileTied = await readSession();
   const [token = ""] = deps.mailedTokens("chair", "lan");
   const decide = async (places: readonly string[], reason = "Nhiều thành viên hơn") =>
     parsePage(
@@ -136,6 +138,14 @@ it("lets the reviewer choose between equal ranks, at the last flag and the last 
     undefined,
     { rank: 3, award: "MERIT_PROVINCE" },
   ]);
+
+  // The bloc's leader chairs the vote, so the reviewer's choice is not the chair's.
+  const draw = vi.spyOn(deps, "drawMinutes");
+  await printMinutes(deps, sessionRequest("lan"));
+  expect.soft(draw.mock.calls[0]![0].tieHeading).toBe("Quyết định của Liên minh tỉnh");
+  expect.soft(whileTied).toContain("Chờ Liên minh tỉnh quyết định");
+  const decided = parsePage(await decideTie(deps, linkRequestBuilder("chair")(token))).text;
+  expect([whileTied, decided, await readSession()].join(" ")).not.toMatch(/chủ tọa/iu);
 });
 
 it("gives each unit's one ballot to its longest-serving officer, and nobody two", async () => {
