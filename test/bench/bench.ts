@@ -9,6 +9,7 @@ import { measureHostStart } from "./host-start.ts";
 import { measureRegistryImport } from "./lists.ts";
 import { measurePageReads } from "./pages-at-any-size.ts";
 import { measurePdfs } from "./papers.ts";
+import { measureProvinces } from "./provinces.ts";
 import { measureSeason } from "./season.ts";
 import { measureStatesEngine } from "./states-engine.ts";
 import { formatReport } from "./table.ts";
@@ -28,6 +29,7 @@ const subjects = {
   lists: measureRegistryImport,
   pagesAtAnySize: measurePageReads,
   home: measureHomePages,
+  provinces: measureProvinces,
   statesEngine: measureStatesEngine,
   bundles: measureBundles,
 } as const;
