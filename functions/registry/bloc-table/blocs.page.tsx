@@ -1,4 +1,5 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Cluster, Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
@@ -134,14 +135,14 @@ const Result = ({ row }: { readonly row: BlocRow }) => {
         </div>
       ))}
       {row.sessions.map(({ id, opensAt }) => (
-        <div>
+        <div class="row-acts">
           <a href={routes.session(id)}>{messages.ballot(formatShortDate(toLocalDate(opensAt)))}</a>
         </div>
       ))}
       {row.meetings
         .filter(({ confirmed }) => row.isOrganiser || confirmed)
         .map(({ id, date }) => (
-          <div>
+          <div class="row-acts">
             <a href={routes.meeting(id)}>{messages.meeting(formatShortDate(date))}</a>
           </div>
         ))}
@@ -152,10 +153,12 @@ const Result = ({ row }: { readonly row: BlocRow }) => {
 const Actions = ({ row, season, alliance, isReviewer }: Props & { readonly row: BlocRow }) => {
   const { actions } = blocMessages[usePageContext().language];
   const { bloc } = row;
+  // The nominee's own unit does not vote on it.
+  const canVoteSecretly = bloc.members.length > sessionRules.minVotersForSecrecy;
   const links = [
     ...(season && row.state === "ready"
       ? [
-          [newBlocSessionPath(season, bloc), actions.vote],
+          ...(canVoteSecretly ? [[newBlocSessionPath(season, bloc), actions.vote]] : []),
           [newMeetingPath(season, bloc), actions.meeting],
         ]
       : []),
@@ -168,14 +171,12 @@ const Actions = ({ row, season, alliance, isReviewer }: Props & { readonly row: 
       : []),
   ];
   return (
-    <div>
+    <div class="row-acts">
       {links.map(([href, text]) => (
-        <div>
-          <a href={href}>
-            {text}
-            <span class="hidden"> – {bloc.name}</span>
-          </a>
-        </div>
+        <a href={href}>
+          {text}
+          <span class="hidden"> – {bloc.name}</span>
+        </a>
       ))}
     </div>
   );

@@ -111,6 +111,14 @@ it("shows twenty blocs with their pledges, dossiers and state within the read bu
   );
 });
 
+it("offers a bloc that is too small for a secret ballot only the meeting", async () => {
+  deps = await blocFixture({ blocs: [aBloc(1, range(1, 3))] });
+  await deps.nominate(2);
+  const { text } = parsePage(await showBlocs(deps, deps.request("can-bo-1", "/blocs")));
+  expect(text).toContain("Ghi kết quả họp");
+  expect(text).not.toContain("Mở phiên");
+});
+
 it("lets the reviewer correct a bloc, and refuses a mistake at its field", async () => {
   deps = await blocFixture({ blocs: twoBlocs });
   const members = (from: number, to: number) => range(from, to).map((n) => `mau-${n}`);
