@@ -59,7 +59,8 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
       },
       writes: [...buildWrites(entry), ...buildOutboxWrites(mails, at)],
     };
-    await writeWithSeatLog(table, () => Promise.resolve(change), precondition);
+    // No import writes an award, so this waits for none.
+    await writeWithSeatLog(table, () => Promise.resolve(change), precondition, []);
   },
 });
 

@@ -6,6 +6,7 @@ import {
   range,
   unitName,
 } from "../../../support/bloc-fixture.ts";
+import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { registrySheetDriver, type RegistrySheetRow } from "../sheet/registry-sheet-fixture.ts";
 
@@ -129,6 +130,36 @@ it("lets a province import while another's import is unwritten, and loses neithe
   );
 
   expect(await deps.registry.listClusters(2022, "lm-gia-lai")).toHaveLength(1);
+  expect(await listBlocs()).toEqual([]);
+  await deps.registrySheets.resumeImport(10);
+  expect(await listBlocs()).toHaveLength(1);
+});
+
+it("confirms an award in another province without first writing a pending import", async () => {
+  await start([]);
+  const rows = range(1, 4).map((unit) => row(unit, 1));
+  await sheet.review("lan", (await sheet.upload("lan", rows)).path, "Chia khối thi đua");
+  const { person } = deps.viewer("binh");
+  await deps.earlierAwards.save(
+    {
+      id: anId("e", 1),
+      organisationId: "lm-gia-lai",
+      nomineeKind: "collective",
+      nominee: "Liên minh HTX tỉnh Gia Lai",
+      award: "MERIT_PROVINCE",
+      year: 2021,
+      number: "1/QĐ-UBND",
+      date: "2022-01-20",
+      issuer: "UBND tỉnh Gia Lai",
+      files: [],
+      state: "confirmed",
+      entered: { by: person, at: deps.clock.now() },
+      version: 0,
+    },
+    { actor: { kind: "system" }, facts: {} },
+  );
+
+  expect(await deps.earlierAwards.listByOrganisation("lm-gia-lai")).toHaveLength(1);
   expect(await listBlocs()).toEqual([]);
   await deps.registrySheets.resumeImport(10);
   expect(await listBlocs()).toHaveLength(1);
