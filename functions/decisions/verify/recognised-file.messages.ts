@@ -18,7 +18,7 @@ export const recognisedFileMessages = defineMessages({
     onRecord: (kind: string) => `Đúng là tệp do hệ thống lập: ${kind}`,
     unchanged: "Tệp giống hệt bản hệ thống đã lập, không sửa một chữ.",
     private:
-      "Tệp này không phải quyết định khen thưởng. Trang này không hiện nội dung của tệp, và không xác nhận chữ ký tay hay con dấu trên bản in.",
+      "Tệp này không phải quyết định khen thưởng của Liên minh Hợp tác xã Việt Nam. Trang này không hiện nội dung của tệp, và không xác nhận chữ ký tay hay con dấu trên bản in.",
     claimed: (kind: string) => `Tệp tự ghi là ${kind}; chưa xác nhận được từng chữ`,
     notOnRecord:
       "Hệ thống không lưu mã của đúng tệp này. Tệp có thể được tải về trước khi hệ thống lưu mã, đã được lưu lại bằng chương trình khác, hoặc đã bị sửa. Hãy xin người gửi tải lại tệp từ hệ thống rồi kiểm tra lần nữa.",
@@ -48,7 +48,7 @@ export const recognisedFileMessages = defineMessages({
     onRecord: (kind) => `The system produced this file: ${kind}`,
     unchanged: "Your file equals the one that the system produced, byte for byte.",
     private:
-      "It is not an award decision. This page does not show its content, and does not confirm a handwritten signature or seal on a printout.",
+      "It is not an award decision of the Vietnam Cooperative Alliance. This page does not show its content, and does not confirm a handwritten signature or seal on a printout.",
     claimed: (kind) => `The file says that it is ${kind}; its exact content is not confirmed`,
     notOnRecord:
       "The system has no record of this exact file. It may have been downloaded before such records began, saved again by another program, or edited. Ask the sender to download it again, then check that file.",

@@ -116,6 +116,12 @@ describe("uploading a document that is not a decision", () => {
     },
   );
 
+  it("denies only that a province's decision is a national one", async () => {
+    expect(await upload(await indexed(deps.drawLetter)(aLetter("QUYẾT ĐỊNH")))).toContain(
+      "không phải quyết định khen thưởng của Liên minh Hợp tác xã Việt Nam.",
+    );
+  });
+
   it("describes a province's submission by its kind alone", () => {
     const submission = {
       issuer: ["LIÊN MINH HTX"],
