@@ -28,7 +28,7 @@ export type TaskSources = {
   readonly listAppraisedIds: (allianceId: string, limit: number) => Promise<Id[]>;
   /** Lists the oldest appraised nominations that lack their province's submission. */
   readonly listUnsubmittedIds: (allianceId: string, limit: number) => Promise<Id[]>;
-  /** Lists the latest proposals of an alliance that have unanswered entries. */
+  /** Lists the latest proposals of an alliance that have unanswered entries, and its unsigned lists. */
   readonly listAwaitedAnswers: (allianceId: string) => Promise<AwaitedAnswer[]>;
   /** Finds a session without its lists of voters and nominees. */
   readonly findSessionHead: (id: Id) => Promise<SessionHead | undefined>;

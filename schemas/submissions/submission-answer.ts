@@ -33,11 +33,16 @@ export const SubmissionAnswer = z.object({
 });
 export type SubmissionAnswer = z.infer<typeof SubmissionAnswer>;
 
-/** What a home page shows of a sent submission that has unanswered entries. */
+/**
+ * What a home page shows of a sent proposal that has unanswered entries, or of a decision that was
+ * drawn from a list and awaits its signed copy, which is its answer.
+ */
 export const AwaitedAnswer = z.object({
   id: Id,
   allianceId: Slug,
-  addressee: NonEmptyString,
+  /** Absent for a proposal. */
+  kind: z.literal("decision").optional(),
+  addressee: NonEmptyString.optional(),
   number: z.int(),
   since: Instant,
 });

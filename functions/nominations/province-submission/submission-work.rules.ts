@@ -41,19 +41,23 @@ export function dispatchWork(dossier: DossierRecord, now: Instant): Obligation<"
   ];
 }
 
-/** The grantor keeps no deadline of ours, so nobody is reminded. */
-export function answerWork(awaited: AwaitedAnswer): Obligation<"answer">[] {
-  const { id, allianceId, addressee, number, since } = awaited;
+/** Neither a grantor nor the signer of a list keeps a deadline of ours, so nobody is reminded. */
+export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unsignedList">[] {
+  const { id, allianceId, kind, addressee, since } = awaited;
   const isDesk = allianceId === deskSeat.organisationId;
   return [
     {
-      kind: "answer",
-      subject: { id, name: formatSubmissionNumber({ allianceId, number }), detail: addressee },
+      kind: kind === "decision" ? "unsignedList" : "answer",
+      subject: {
+        id,
+        name: formatSubmissionNumber(awaited),
+        ...(addressee !== undefined && { detail: addressee }),
+      },
       responsible: [isDesk ? deskSeat : { role: "reviewer", organisationId: allianceId }],
       since,
       href: routes.submission(id),
       listHref: routes.submissions(),
-      isOptional: true,
+      isOptional: kind !== "decision",
       digest: "never",
     },
   ];

@@ -139,15 +139,25 @@ const buildAnswerWrite = (answer: SubmissionAnswer): TableWrite => ({
 
 /** A small row, so that a home page does not read the submission's entries. */
 function buildAwaitedWrites(submission: ProvinceSubmission): TableWrite[] {
-  const { id, allianceId, addressee, number, issue, state } = submission;
-  if (addressee === undefined || !issue || state !== "issued") return [];
+  const { id, allianceId, addressee, number, issue, state, listSource, createdAt } = submission;
+  // A list has no dossiers that would keep it on the home page until it is signed.
+  const isList = listSource !== undefined;
+  const since = isList ? createdAt : state === "issued" && addressee !== undefined && issue?.at;
+  if (!since) return [];
+  const isAwaited = isList ? state === "drawn" || state === "issuing" : awaitsAnswer(submission);
   const isDesk = allianceId === nationalAllianceId;
-  const indexKeys = awaitsAnswer(submission) && {
+  const indexKeys = isAwaited && {
     holderPK: isDesk ? indexPartitions.holderOfDeskAlerts() : awaitedPartition(allianceId),
     // Sorts among the desk's alerts where many bounces cannot hide it.
-    holderSK: `NOTED#${issue.at}#${id}`,
+    holderSK: `NOTED#${since}#${id}`,
   };
-  const awaited: AwaitedAnswer = { id, allianceId, addressee, number, since: issue.at };
+  const awaited: AwaitedAnswer = {
+    id,
+    allianceId,
+    number,
+    since,
+    ...(isList ? { kind: "decision" } : { addressee }),
+  };
   return [{ put: { ...rowKey(id, "AWAITED-ANSWER"), ...indexKeys, ...awaited } }];
 }
 

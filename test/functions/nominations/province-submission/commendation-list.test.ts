@@ -8,10 +8,12 @@ import {
   parseListLines,
 } from "../../../../functions/nominations/province-submission/commendation/list-sheet.rules.ts";
 import { buildCommendationDocuments } from "../../../../functions/nominations/province-submission/draw/commendation-document.rules.ts";
+import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { Organisation } from "../../../../schemas/registry/registry.ts";
 import { describeDocumentData } from "../../../../schemas/rules/decisions/produced-document.rules.ts";
 import { aProvincialSeason } from "../../../support/a-provincial-season.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
 
 const units = [
@@ -115,4 +117,21 @@ it("shows what it read before drawing, if a column was not understood", async ()
 it("refuses a decision dated before the year of its awards", async () => {
   const page = parsePage(await upload("Tên đơn vị\nHTX Pô Kô\n", "10/10/2012"));
   expect([page.status, page.alerts.join()]).toEqual([422, expect.stringContaining("2022")]);
+});
+
+it("keeps the latest drawn list on the reviewer's home page until it is signed", async () => {
+  const listTasks = async (person: string) =>
+    (await loadTasks(deps, signedInAs(person))).rows
+      .flatMap(({ tasks }) => tasks)
+      .filter(({ href }) => href?.startsWith("/submissions/"));
+  await upload("Tên đơn vị\nHTX Pô Kô\n");
+  const path = (await upload("Tên đơn vị\nHTX Pô Kô\n", "09/10/2022")).headers!["location"]!;
+  expect(await listTasks("lan")).toMatchObject([
+    { kind: "unsignedList", href: path, subject: { name: expect.stringContaining("01/QĐ") } },
+  ]);
+  expect(await listTasks("binh")).toEqual([]);
+  const id = path.split("/").at(-1)!;
+  await deps.uploadScan(id, "submission-letter");
+  await deps.request("lan", id, { fields: { how: "scan" } });
+  expect(await listTasks("lan")).toEqual([]);
 });
