@@ -12,12 +12,14 @@ import { fileNameForType, toFileSlug } from "../../platform/pure/file-name.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadBlocMinutes } from "../../votes/minutes/bloc-minutes.ts";
 import { drawSessionMinutes } from "../../votes/minutes/draw-session-minutes.ts";
+import { buildScoreWorkbook } from "./score-workbook.rules.ts";
 
 export type ContentDeps = Pick<
   Deps,
   | "drawMinutes"
   | "files"
   | "hasher"
+  | "makeWorkbook"
   | "mode"
   | "nominations"
   | "publicUrl"
@@ -38,6 +40,7 @@ export async function listBundleFolders(
   const found = await deps.nominations.findMany(entries.flatMap((one) => one.nominationId ?? []));
   const byVote = Map.groupBy(found, (one) => one.blocResult?.meetingId ?? one.sessionId ?? "");
   const votes = [...byVote].filter(([id]) => id !== "").toSorted(([a], [b]) => a.localeCompare(b));
+  const sheets = new Map(found.map(({ id, scoreSheet }) => [id, scoreSheet]));
   const papers = [
     ...(issue?.signed ?? []).map((file, index) => stored(deps, `to-trinh-${index + 1}`, file)),
     ...(issue?.minutes ?? []).map((file, index) =>
@@ -51,7 +54,9 @@ export async function listBundleFolders(
         () =>
           loadMinutes(deps, id, nominations),
     ),
-    ...entries.map((entry, index) => () => loadDossier(deps, entry, index)),
+    ...entries.map(
+      (entry, index) => () => loadDossier(deps, entry, index, sheets.get(entry.nominationId ?? "")),
+    ),
   ];
 }
 
@@ -87,7 +92,12 @@ async function drawCouncil(deps: ContentDeps, id: string) {
   ];
 }
 
-async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, index: number) {
+async function loadDossier(
+  deps: ContentDeps,
+  entry: SubmissionEntry,
+  index: number,
+  sheet: Nomination["scoreSheet"],
+) {
   const { nominationId, dossierVersion, name } = entry;
   if (nominationId === undefined || dossierVersion === undefined) return [];
   const [dossier, received] = await Promise.all([
@@ -98,8 +108,16 @@ async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, index: num
   if (!dossier || hashDossier({ ...dossier, files }, deps.hasher) !== dossier.hash)
     throw new Altered(`Version ${dossierVersion} of ${nominationId} does not match its hash`);
   const folder = `ho-so/${String(index + 1).padStart(3, "0")}-${toFileSlug(name).slice(0, 50)}`;
-  return files.map((file, order) => {
+  const documents = files.map((file, order) => {
     const title = toFileSlug(slots[file.slot].vi).slice(0, 30);
     return stored(deps, `${folder}/${String(order + 1).padStart(2, "0")}-${title}`, file);
   });
+  if (!dossier.scores) return documents;
+  // The hash covers the unit's own points. The others were given after it submitted.
+  const lines = dossier.scores.map((line) => ({
+    ...sheet?.lines.find(({ criterion }) => criterion.id === line.criterion.id),
+    ...line,
+  }));
+  const read = () => deps.makeWorkbook(buildScoreWorkbook(name, lines));
+  return [...documents, { name: `${folder}/${toFileSlug(slots["score-sheet"].vi)}.xlsx`, read }];
 }

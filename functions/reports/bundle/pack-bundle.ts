@@ -19,6 +19,7 @@ export const bundleProviders = [
   providers.drawMinutes,
   providers.files,
   providers.hasher,
+  providers.makeWorkbook,
   providers.mode,
   providers.nominations,
   providers.packFiles,

@@ -8,6 +8,7 @@ import { deskSeat } from "../../../../schemas/work/obligation.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
+import { sampleCriteria } from "../scores/scale-fixture.ts";
 import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
 
 let deps: SubmissionFixture;
@@ -106,6 +107,25 @@ it("splits a bundle by size, with every file in exactly one part", async () => {
     ],
     [`${folder}/03-tai-lieu-minh-chung.png`],
   ]);
+});
+
+it("packs the points that were given on a scale, which an uploaded report lacks", async () => {
+  const self = { points: 55, reached: "72", evidence: "Sổ đăng ký" };
+  const lines = [{ criterion: sampleCriteria[0]!, self, appraised: { points: 51 } }];
+  const nomination = await deps.saveAtDispatch({
+    id: anId("n", 40),
+    scoreSheet: { at: deps.clock.now(), lines },
+  });
+  const id = await deps.drawProposal("lan", nomination, { number: "40", addressee });
+  await send("lan", id);
+  await pack(id, 1);
+  const [part] = await deps.submissions.listBundleParts(id);
+  const files = unzipSync(deps.objects.get(part!.key)!);
+  const name = "ho-so/001-htx-po-ko/bang-cham-diem.xlsx";
+  expect(Object.keys(files)).toContain(name);
+  expect(JSON.stringify(await deps.readTable(files[name]!))).toMatch(
+    /Thành lập mới \(60\).*\b72\b.*Sổ đăng ký.*\b55\b.*\b51\b/u,
+  );
 });
 
 it("packs no file that was altered in the store", async () => {

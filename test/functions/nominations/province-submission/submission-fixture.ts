@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { packFiles } from "../../../../functions/adapters/office/pack-zip.ts";
 import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { submitSignedIn } from "../../../../functions/nominations/province-submission/submit-signed-in.ts";
 import { hashDossier } from "../../../../functions/nominations/routing/submission.rules.ts";
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
@@ -23,7 +24,10 @@ const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest(
 /** Serves the submission pages on the embedded table, with Kon Tum's own season and files in memory. */
 export async function submissionFixture() {
   const objects = new Map<string, Uint8Array>();
-  const adapters: Pick<Deps, "drawSubmission" | "files" | "packFiles" | "readTable"> = {
+  const adapters: Pick<
+    Deps,
+    "drawSubmission" | "files" | "makeWorkbook" | "packFiles" | "readTable"
+  > = {
     files: {
       ...filesInMemory(),
       save: (ownerId, fileId, bytes) => {
@@ -38,6 +42,7 @@ export async function submissionFixture() {
       (await import("../../../../functions/adapters/pdf/draw-submission.ts")).drawSubmission(
         content,
       ),
+    makeWorkbook: writeWorkbook,
     packFiles: (entries) => Promise.resolve(packFiles(entries)),
     readTable: readSpreadsheet,
   };
@@ -84,6 +89,9 @@ export async function submissionFixture() {
         nomineeName: after.nominee.name,
         achievements: "",
         earlierAwards: "",
+        ...(after.scoreSheet && {
+          scores: after.scoreSheet.lines.map(({ criterion, self }) => ({ criterion, self })),
+        }),
         fileIds: files.map(({ id }) => id),
         submittedAt: after.since,
       };

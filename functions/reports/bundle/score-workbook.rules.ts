@@ -1,0 +1,37 @@
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { Workbook } from "../../../schemas/documents/workbook.ts";
+import type { ScoreLine } from "../../../schemas/nominations/scores.ts";
+import { scoreMessages } from "../../nominations/scoring/scores.messages.ts";
+import { sumScoreColumn } from "../../nominations/scoring/scores.rules.ts";
+
+/** Builds the score sheet of a dossier that was scored on a scale, and so has no such file. */
+export function buildScoreWorkbook(nominee: string, lines: readonly ScoreLine[]): Workbook {
+  const messages = scoreMessages.vi;
+  const scorers = (["self", "checked", "appraised"] as const).filter((column) =>
+    lines.some((line) => line[column]),
+  );
+  const columns = [
+    messages.criterion,
+    messages.reachedShort,
+    messages.evidence,
+    ...scorers.map((column) => messages.columns[column]),
+  ];
+  const rows = lines.map((line) => [
+    `${line.criterion.name} (${line.criterion.most})`,
+    line.self.reached,
+    line.self.evidence,
+    ...scorers.map((column) => line[column]?.points ?? null),
+  ]);
+  const totals = scorers.map((column) => sumScoreColumn(lines, column) ?? null);
+  const name = slots["score-sheet"].vi;
+  return {
+    sheets: [
+      {
+        name,
+        notes: [`${name}: ${nominee}`],
+        columns,
+        rows: [...rows, [messages.total, null, null, ...totals]],
+      },
+    ],
+  };
+}
