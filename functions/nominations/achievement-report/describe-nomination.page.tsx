@@ -109,10 +109,10 @@ const FixedName = (props: Props) => (
 /** Awards are only ticked here. A new one is added in the form whose entries can be confirmed. */
 const EarlierAwards = ({ pageContext: { language }, form, nomination, registryAwards }: Props) => {
   const messages = describeMessages[language];
-  const { confirmed, entered } = registryAwards;
+  const { confirmed, entered, recorded } = registryAwards;
   const ticked = (form.input.get("earlierAwards") ?? "").split("\n").filter((line) => line !== "");
   const declared = [...new Set([...ticked, ...entered])].filter(
-    (line) => !confirmed.includes(line),
+    (line) => !confirmed.includes(line) && !recorded.includes(line),
   );
   const scanLink = (
     <a href={routes.unitEarlierAwards(nomination.nominee.organisationId)}>{messages.sendScan}</a>
@@ -122,7 +122,11 @@ const EarlierAwards = ({ pageContext: { language }, form, nomination, registryAw
   return (
     <>
       <h2>{dossierMessages[language].fields.earlierAwards}</h2>
-      <p>{confirmed.length + declared.length > 0 ? messages.untick : messages.noAwards}</p>
+      <p>
+        {confirmed.length + recorded.length + declared.length > 0
+          ? messages.untick
+          : messages.noAwards}
+      </p>
       {confirmed.length > 0 && (
         <CheckboxGroup
           language={language}
@@ -130,6 +134,15 @@ const EarlierAwards = ({ pageContext: { language }, form, nomination, registryAw
           label={messages.confirmed}
           values={ticked}
           options={toOptions(confirmed)}
+        />
+      )}
+      {recorded.length > 0 && (
+        <CheckboxGroup
+          language={language}
+          name="recordedAward"
+          label={messages.recorded}
+          values={ticked}
+          options={toOptions(recorded)}
         />
       )}
       {declared.length > 0 && (

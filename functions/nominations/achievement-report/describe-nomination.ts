@@ -193,7 +193,9 @@ const showForm = async (
     input ??
       loadPrefilledAnswers(deps, nomination, spec).then((answers) => ({ ...stored, answers })),
     listFilesIfAny(deps, nomination),
-    part === "awards" ? loadRegistryAwardLines(deps, nomination) : { confirmed: [], entered: [] },
+    part === "awards"
+      ? loadRegistryAwardLines(deps, nomination)
+      : { confirmed: [], entered: [], recorded: [] },
   ]);
   const { answers, formInput, merit } = shown;
   const figureProblems = findUnreadableFigures(outline, answers.figures).filter(

@@ -37,9 +37,12 @@ export async function loadRegistryAwardLines(
     deps.earlierAwards.listByOrganisation(nominee.organisationId),
   ]);
   const open = entries.filter(({ state }) => state === "draft" || state === "waiting");
+  const toOwnLines = (list: typeof open) =>
+    toLines(selectNomineeAwards(nominee, list.map(toPastAward), []));
   return {
     confirmed: toLines(confirmed),
-    entered: toLines(selectNomineeAwards(nominee, open.map(toPastAward), [])),
+    entered: toOwnLines(open.filter(({ source }) => !source)),
+    recorded: toOwnLines(open.filter(({ source }) => source)),
   };
 }
 

@@ -10,7 +10,7 @@ export const summaryCardMessages = defineMessages({
       return sessionId === undefined ? "Đồng ý" : "Được chọn";
     },
     earlierAwards: "Đã được khen",
-    declaredAwards: "Tự khai, chưa được xác nhận",
+    declaredAwards: "Chưa được xác nhận",
   },
   en: {
     title: "Summary",
@@ -20,6 +20,6 @@ export const summaryCardMessages = defineMessages({
       return sessionId === undefined ? "Approved" : "Chosen";
     },
     earlierAwards: "Earlier awards",
-    declaredAwards: "Declared, not confirmed",
+    declaredAwards: "Not confirmed yet",
   },
 });

@@ -57,16 +57,23 @@ const cleanFigureInput = (text: string | null): string =>
   normaliseNumberInput(text ?? "").slice(0, 60);
 
 /**
- * Joins the ticked awards, confirmed (`award`) and declared (`earlierAwards`); undefined if the form
- * has no such field. A program may send all lines as one `earlierAwards`.
+ * Joins the ticked awards, confirmed (`award`), recorded (`recordedAward`) and declared
+ * (`earlierAwards`); undefined if the form has no such field.
+ * A program may send all lines as one `earlierAwards`.
  */
 export const parseEarlierAwards = (form: URLSearchParams): string | undefined => {
   const declared = form.getAll("earlierAwards");
-  return declared.length === 0 ? undefined : [...form.getAll("award"), ...declared].join("\n");
+  const known = [...form.getAll("award"), ...form.getAll("recordedAward")];
+  return declared.length === 0 ? undefined : [...known, ...declared].join("\n");
 };
 
-/** A nominee's awards that the registry knows, as lines of `earlierAwards`. */
-export type RegistryAwardLines = Readonly<Record<"confirmed" | "entered", readonly string[]>>;
+/**
+ * A nominee's awards that the registry knows, as lines of `earlierAwards`. Of the unconfirmed ones,
+ * an alliance `recorded` those that came with a submission's answer.
+ */
+export type RegistryAwardLines = Readonly<
+  Record<"confirmed" | "entered" | "recorded", readonly string[]>
+>;
 
 /**
  * Composes the report answers into the single text that reviewers, voters and letters use. A lone

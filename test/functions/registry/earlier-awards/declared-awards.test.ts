@@ -105,6 +105,26 @@ it("shows on the ballot what a dossier declares and what waits for confirmation"
     await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-gia-lai"))),
   );
   expect(text).toContain(
-    "Tự khai, chưa được xác nhận: Giấy khen của Sở, 2017; Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020",
+    "Chưa được xác nhận: Giấy khen của Sở, 2017; Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020",
   );
+});
+
+it("offers an award that the alliance recorded apart from the self-declared ones", async () => {
+  await startNomination(deps, post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
+  await enter("htx-po-ko");
+  const draft = (await deps.earlierAwards.find(anId("e", 1)))!;
+  const source = { submissionId: anId("t", 1), answerId: anId("a", 1), isFirst: true };
+  await deps.earlierAwards.save({ ...draft, state: "waiting", source });
+  const part = asOfficer({ params: { id }, query: new URLSearchParams({ part: "awards" }) });
+  const page = parsePage(await describeNomination(deps, part));
+  expect(page.text).toContain("Liên minh đã ghi nhận, chờ người thứ hai xác nhận");
+  expect(page.text).not.toMatch(/Tự khai|Gửi bản chụp/u);
+
+  const { name, value } = page.labelled("Bằng khen của UBND tỉnh")!.attributes;
+  await describeNomination(
+    deps,
+    post({ part: "awards", earlierAwards: "", [name!]: value! }, { id }),
+  );
+  expect((await deps.nominations.find(id))?.earlierAwards).toBe(value);
+  expect(parsePage(await describeNomination(deps, part)).text).not.toContain("Tự khai");
 });
