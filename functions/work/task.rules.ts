@@ -17,6 +17,8 @@ export type ListedWork = Work & {
 export type Task = ListedWork & {
   /** It came to this party because someone before them did not act. */
   readonly isPassedOn: boolean;
+  /** It came to this party because nobody before them may do it. */
+  readonly isUnheld?: boolean;
 };
 
 /** Tasks of one kind and group, most urgent first. The row's own fields are the first task's. */
@@ -57,6 +59,11 @@ export function listRequests(work: ListedWork, now: Instant): Task[] {
     deadline?.extensions?.at(-1)?.reason === "passed-on" &&
     findResponsibleSeat(work)?.role !== "officer" &&
     (work.kind === "blocSession" || findResponsibleSeat(work)?.role === "desk");
+  // Silence moves other work one step. The sweep skipped any further seat, where nobody may act.
+  const followsSilence = (index: number) =>
+    isStage === true ||
+    deadline?.passedOn !== undefined ||
+    (passes > 0 && index === asked.length - 1);
   return [
     { ...work, isPassedOn: wasMoved },
     ...asked.map(({ seat, ...request }, index) => ({
@@ -65,7 +72,8 @@ export function listRequests(work: ListedWork, now: Instant): Task[] {
       responsible: [seat],
       // The passing is news only to the seat that it brought in.
       deadline: deadline && index === asked.length - 1 ? { ...deadline, askedAt } : deadline,
-      isPassedOn: true,
+      isPassedOn: followsSilence(index),
+      isUnheld: !followsSilence(index),
     })),
   ];
 }
@@ -93,7 +101,11 @@ export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
   // Several lists can hold one record.
   const unique = Map.groupBy(tasks, ({ kind, subject, href }) => `${kind} ${subject.id} ${href}`);
   const sorted = [...unique.values()]
-    .flatMap((same) => same.slice(0, 1))
+    .flatMap((same) => {
+      // Only the copy from the sweep's escalation knows that a seat was skipped.
+      const reason = same.some(({ isUnheld }) => isUnheld) && { isPassedOn: false, isUnheld: true };
+      return same.slice(0, 1).map((first) => ({ ...first, ...reason }));
+    })
     .toSorted((a, b) => urgencyKey(a, now).localeCompare(urgencyKey(b, now)));
   const rows = Map.groupBy(sorted, ({ kind, group }) => `${kind} ${group?.key}`);
   return [...rows.values()].flatMap((row) =>

@@ -38,6 +38,7 @@ export const TaskListItem = (props: Props) => {
     rowSubjects(task, language),
     task.kind === "ballot" ? messages.voted : "",
     task.isPassedOn ? messages.passedOn : "",
+    task.tasks.some(({ isUnheld }) => isUnheld) ? messages.unheld : "",
   ].filter((note) => note !== "");
   return (
     <li>

@@ -9,6 +9,7 @@ import { listEarlierAwardsToConfirm } from "../../../../functions/registry/units
 import { answerEntry } from "../../../../functions/registry/earlier-awards/answer-entry.ts";
 import { enterAward } from "../../../../functions/registry/earlier-awards/enter-award.ts";
 import { loadEntry } from "../../../../functions/registry/earlier-awards/load-entries.ts";
+import { showHome } from "../../../../functions/work/home/show-home.ts";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
@@ -218,6 +219,18 @@ it("reminds the province three times, then asks the desk and tells the author", 
   expect(recipientsOf("Cần xác nhận thay")).toEqual(["desk"]);
   expect(recipientsOf("Khai báo chậm")).toEqual(["hoa"]);
   expect(await stateOf(1)).toBe("waiting");
+});
+
+it.each([
+  ["hoa", "2022-10-31", "nơi giữ trước không trả lời"],
+  ["lan", "2022-10-11", "nơi phụ trách không có ai khác được làm việc này"],
+  ["lan", "2022-10-31", "nơi phụ trách không có ai khác được làm việc này"],
+])("tells the desk why it has the entry of %s on %s", async (author, day, reason) => {
+  await send(1, {}, author);
+  deps.setNow(`${day}T03:00:00.000Z`);
+  await sweepDeadlines(deps);
+  const { text } = parsePage(await showHome(deps, aSignedInRequest(signedInAs("desk"))));
+  expect(text.match(/Chuyển đến ông\/bà vì [^.]+/gu)).toEqual([`Chuyển đến ông/bà vì ${reason}`]);
 });
 
 it("keeps the entries of two people of one name apart", async () => {
