@@ -1,8 +1,10 @@
 import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { normaliseForSearch, normalisePersonName } from "../../../schemas/values/normalise-text.ts";
+import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 import {
   firstOfName,
   identifyPerson,
+  listAwardsMatchedByName,
   type NamesakeAnswers,
   type UnitPeople,
 } from "../start/identify-nominee.rules.ts";
@@ -34,6 +36,14 @@ export function identifyPeople(
       return { ...row, identityProblem: { kind: identity.outcome, marks } };
     const { namesake } = identity;
     const nominee = { kind: "individual", name, position, namesake } as const;
+    // One person gets one certificate of merit a season, so a guess could doom the draft.
+    const isRiskyGuess =
+      whichPerson === undefined &&
+      isMeritCertificate(award) &&
+      listAwardsMatchedByName(nominee, earlier).some(
+        (other) => other !== award && isMeritCertificate(other),
+      );
+    if (isRiskyGuess) return { ...row, identityProblem: { kind: "which-person", marks } };
     const isChosenTwice =
       whichPerson !== undefined &&
       earlier.some((other) => other.award === award && isSameNominee(other.nominee, nominee));

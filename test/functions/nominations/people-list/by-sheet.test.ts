@@ -252,3 +252,23 @@ describe("nominating people from a spreadsheet", () => {
     expect((await lists.upload("hoa", empty)).alerts.join()).toContain("không có ai");
   });
 });
+
+it("asks who is meant if only the name matches a draft for another certificate of merit", async () => {
+  const name = "Lê Văn An";
+  const nominee = { kind: "individual", name, organisationId: "htx-po-ko" } as const;
+  const after = aDraft({ award: "MERIT_BCH", nominee: { ...nominee, position: "Thủ kho" } });
+  await deps.nominations.save({ after, events: [] });
+  const merit = new URLSearchParams({ season: "nam-2022", award: "MERIT_CHAIR" });
+  const row = { ...aPerson(1), nomineeName: name };
+  const asked = await lists.upload("hoa", [row], merit);
+  expect([asked.status, asked.text]).toEqual([422, expect.stringContaining("Chưa rõ đây là ai")]);
+  expect((await lists.upload("hoa", [row])).status).toBe(303);
+  expect((await lists.upload("hoa", [{ ...row, position: "Thủ kho" }], merit)).status).toBe(303);
+
+  const csv = `Họ và tên,Chức vụ,Thành tích,"Nếu trùng tên, là ai"\n${name},Kế toán,Tốt,Người khác\n`;
+  const { location } = await lists.upload("hoa", Buffer.from(csv), merit);
+  await lists.request("hoa", location, {});
+  await lists.request("hoa", location);
+  const created = (await loadNominations()).find(({ award }) => award === "MERIT_CHAIR");
+  expect(created?.nominee.namesake).toBe("Kế toán");
+});
