@@ -30,6 +30,7 @@ export const AwardeeDossierPage = ({ pageContext, ...reading }: Props) => {
         lead={province}
       />
       <DossierReading
+        award={award}
         {...reading}
         language={language}
         at={`${pagePathname(pageContext)}/files`}

@@ -20,7 +20,7 @@ import { submissionFileName, type SubmissionPart } from "../dossier/province-sub
 import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
 import { reviewMessages } from "./review.messages.ts";
 import { ScoreTable } from "./scores.page.tsx";
-import { scoreMessages } from "../scoring/scores.messages.ts";
+import { getScaleMessages, scoreMessages } from "../scoring/scores.messages.ts";
 import { sumScoreColumn } from "../scoring/scores.rules.ts";
 import type { StageResult } from "../evidence/stage-results.rules.ts";
 import {
@@ -32,6 +32,7 @@ import { SummaryCard } from "../evidence/summary-card.page.tsx";
 
 type Props = {
   readonly language: Language;
+  readonly award: Nomination["award"];
   readonly nomination: Nomination | undefined;
   readonly dossier: DossierVersion | undefined;
   readonly merit: string | undefined;
@@ -75,8 +76,11 @@ export const DossierReading = (props: Props) => {
         {nomination && <SubmissionFold language={language} nomination={nomination} at={at} />}
         <DocumentFolds language={language} files={files} at={at} />
         {scores && (
-          <Fold title={scoreMessages[language].tableTitle} result={formatTotals(scores, language)}>
-            <ScoreTable sheet={scores} />
+          <Fold
+            title={getScaleMessages(language, props.award).tableTitle}
+            result={formatTotals(scores, language)}
+          >
+            <ScoreTable award={props.award} sheet={scores} />
           </Fold>
         )}
         {pledge && (

@@ -1,4 +1,5 @@
 import type { Child } from "hono/jsx";
+import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Criterion } from "../../../schemas/nominations/scale.ts";
 import type { AwardedPoints, ScoreLine, ScoreSheet } from "../../../schemas/nominations/scores.ts";
@@ -12,7 +13,7 @@ import {
   minDifferenceNeedingReason,
   sumScoreColumn,
 } from "../scoring/scores.rules.ts";
-import { scoreMessages } from "../scoring/scores.messages.ts";
+import { getScaleMessages, scoreMessages } from "../scoring/scores.messages.ts";
 
 type CriterionProps = {
   readonly criterion: Criterion;
@@ -96,6 +97,7 @@ const formatPoints = ({ points, reason }: AwardedPoints): string =>
   reason === undefined ? String(points) : `${points}. ${reason}`;
 
 type TableProps = {
+  readonly award: AwardCode;
   readonly sheet: Pick<ScoreSheet, "check" | "lines">;
   /** The dossier has never been submitted, so no cross-check was requested. */
   readonly draft?: boolean;
@@ -105,7 +107,7 @@ type TableProps = {
  * Renders the unit's, the cross-checker's and the appraiser's points side by side, with their
  * reasons.
  */
-export const ScoreTable = ({ sheet: { lines, check }, draft = false }: TableProps) => {
+export const ScoreTable = ({ award, sheet: { lines, check }, draft = false }: TableProps) => {
   const { language } = usePageContext();
   const messages = scoreMessages[language];
   // On a phone each row becomes a card, so empty columns are left out.
@@ -120,7 +122,7 @@ export const ScoreTable = ({ sheet: { lines, check }, draft = false }: TableProp
   return (
     <>
       <DataTable
-        caption={messages.tableTitle}
+        caption={getScaleMessages(language, award).tableTitle}
         captionHidden
         columns={[
           { key: "criterion", title: messages.criterion },

@@ -60,7 +60,7 @@ export const startMessages = defineMessages({
     stateForm:
       "Nếu đã có báo cáo thành tích theo mẫu của Nhà nước, ông/bà tải tệp ấy lên thay cho bản hệ thống soạn.",
     meritOnly: "Không cần giấy tờ. Ở bước sau, ông/bà chỉ ghi một câu thành tích.",
-    scored: "Điểm thì ông/bà ghi ngay trên trang, theo thang của cụm, khối.",
+    scored: (group: string) => `Điểm thì ông/bà ghi ngay trên trang, theo thang của ${group}.`,
     papersHint:
       "Ông/bà chuẩn bị những giấy tờ sau. Chụp ảnh rõ bằng điện thoại cũng được, nộp dần từng tờ cũng được.",
     extraPapers: "Nếu có:",
@@ -126,7 +126,7 @@ export const startMessages = defineMessages({
     stateForm:
       "If you have the achievement report on the State’s own form, upload that file instead of the generated one.",
     meritOnly: "No documents are needed. The next step asks only for one line of merit.",
-    scored: "Points are entered online, using the cluster’s criteria.",
+    scored: (group) => `Points are entered online, using the ${group}’s criteria.`,
     papersHint:
       "You need to provide these. A clear phone photograph will do, and they can be sent one at a time.",
     extraPapers: "If available:",

@@ -134,6 +134,7 @@ const Dossier = ({ pageContext, content }: SectionProps) => {
         </p>
       )}
       <DossierReading
+        award={nomination.award}
         language={language}
         nomination={nomination}
         dossier={dossier}

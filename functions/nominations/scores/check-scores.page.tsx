@@ -10,7 +10,7 @@ import { Form, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { PointsFields, ScoreTable } from "../dossier-view/scores.page.tsx";
-import { scoreMessages } from "../scoring/scores.messages.ts";
+import { getScaleMessages, scoreMessages } from "../scoring/scores.messages.ts";
 import { AchievementsFold, DocumentFolds } from "../dossier-view/dossier-reading.page.tsx";
 import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
@@ -45,7 +45,7 @@ export const CheckScoresPage = ({ pageContext, nomination, sheet, files, due, fo
         caption={name}
         lead={messages.lead(name, formatDeadline(due, pageContext))}
       />
-      <Beside documents={documents} title={scoreMessages[language].tableTitle}>
+      <Beside documents={documents} title={getScaleMessages(language, nomination.award).tableTitle}>
         <Form form={form}>
           <PointsFields form={form} lines={sheet.lines} column="checked" />
           <div class="send">
@@ -73,7 +73,7 @@ export const ScoresCheckedPage = ({
         <p>{messages.done}</p>
       </Notice>
       <PageHead title={nomination.nominee.name} />
-      <ScoreTable sheet={sheet} />
+      <ScoreTable award={nomination.award} sheet={sheet} />
     </Layout>
   );
 };

@@ -9,7 +9,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier-view/dossier-parts.page.tsx";
 import { CriterionFields } from "../dossier-view/scores.page.tsx";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
-import { scoreMessages } from "../scoring/scores.messages.ts";
+import { getScaleMessages, scoreMessages } from "../scoring/scores.messages.ts";
 import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 
@@ -27,7 +27,7 @@ type Props = {
 export const ScoreSelfPage = (props: Props) => {
   const { pageContext, nomination, scale, form, changed = false } = props;
   const { language } = pageContext;
-  const messages = scoreMessages[language];
+  const messages = { ...scoreMessages[language], ...getScaleMessages(language, nomination.award) };
   const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
     slot === "score-sheet" ? [reason] : [],
   );

@@ -1,3 +1,4 @@
+import { type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
@@ -8,8 +9,11 @@ const { totalPoints } = scoreRules;
 export const scoreMessages = defineMessages({
   vi: {
     title: "Tự chấm điểm",
-    task: "Chấm theo thang điểm của cụm, khối; không cần nộp bảng chấm điểm riêng",
-    lead: "Ghi điểm đơn vị tự chấm cho từng tiêu chí. Một thành viên khác trong cụm, khối sẽ kiểm tra chéo, rồi người thẩm định cho điểm.",
+    groups: { cluster: "cụm", bloc: "khối" },
+    task: (group: string) =>
+      `Chấm theo thang điểm của ${group}; không cần nộp bảng chấm điểm riêng`,
+    lead: (group: string) =>
+      `Ghi điểm đơn vị tự chấm cho từng tiêu chí. Một thành viên khác trong ${group} sẽ kiểm tra chéo, rồi người thẩm định cho điểm.`,
     most: (points: number) => `Tối đa ${points} điểm`,
     unit: (unit: string) => `Đơn vị tính: ${unit}`,
     target: (target: string) => `Chỉ tiêu: ${target}`,
@@ -18,7 +22,7 @@ export const scoreMessages = defineMessages({
     reachedShort: "Kết quả",
     ownPoints: "Điểm tự chấm",
     columns: { self: "Tự chấm", checked: "Kiểm tra chéo", appraised: "Thẩm định" },
-    tableTitle: "Điểm theo thang của cụm, khối",
+    tableTitle: (group: string) => `Điểm theo thang của ${group}`,
     criterion: "Tiêu chí (điểm tối đa)",
     total: "Cộng",
     unchecked: (due: string) =>
@@ -42,7 +46,7 @@ export const scoreMessages = defineMessages({
     evidenceHint: "Ví dụ: Giấy đăng ký ngày 12/5/2022; đã gửi ảnh ở mục Tài liệu minh chứng.",
     save: "Lưu điểm",
     kept: "Những gì đã điền được giữ lại",
-    changed: "Thang điểm của cụm, khối vừa được sửa",
+    changed: (group: string) => `Thang điểm của ${group} vừa được sửa`,
     changedNext: "Những gì ông/bà vừa điền còn ở dưới. Xin xem lại theo thang mới rồi lưu.",
     points: (points: number) => `${points}/${totalPoints} điểm`,
     errors: {
@@ -54,8 +58,10 @@ export const scoreMessages = defineMessages({
   },
   en: {
     title: "Score yourselves",
-    task: "Scored on the scale of the cluster or bloc; you do not need your own score sheet",
-    lead: "Give your unit points for each criterion. Another member of the cluster or bloc checks them, then the appraiser gives the final points.",
+    groups: { cluster: "cluster", bloc: "bloc" },
+    task: (group) => `Scored on the scale of the ${group}; you do not need your own score sheet`,
+    lead: (group) =>
+      `Give your unit points for each criterion. Another member of the ${group} checks them, then the appraiser gives the final points.`,
     most: (points) => `At most ${points} points`,
     unit: (unit) => `Counted in: ${unit}`,
     target: (target) => `Target: ${target}`,
@@ -64,7 +70,7 @@ export const scoreMessages = defineMessages({
     reachedShort: "Reached",
     ownPoints: "Your own points",
     columns: { self: "By the unit", checked: "Checked", appraised: "Appraised" },
-    tableTitle: "Points on the scale of the cluster or bloc",
+    tableTitle: (group) => `Points on the scale of the ${group}`,
     criterion: "Criterion (maximum points)",
     total: "Total",
     unchecked: (due) =>
@@ -87,7 +93,7 @@ export const scoreMessages = defineMessages({
     evidenceHint: "For example: registration of 12/5/2022; a photograph is among the evidence.",
     save: "Save the points",
     kept: "What you have filled in was saved",
-    changed: "The scale of the cluster or bloc has just been changed",
+    changed: (group) => `The scale of the ${group} has just been changed`,
     changedNext: "What you typed is still below. Please check it against the new scale, then save.",
     points: (points) => `${points}/${totalPoints} points`,
     errors: {
@@ -98,6 +104,22 @@ export const scoreMessages = defineMessages({
     },
   },
 });
+
+/** An award is scored on a cluster's scale, or in a province on a bloc's. */
+export const nameScaleOwner = (language: Language, award: AwardCode): string =>
+  scoreMessages[language].groups[isNationalAward(award) ? "cluster" : "bloc"];
+
+/** Returns the texts that name whose scale it is. */
+export function getScaleMessages(language: Language, award: AwardCode) {
+  const { task, lead, tableTitle, changed } = scoreMessages[language];
+  const group = nameScaleOwner(language, award);
+  return {
+    task: task(group),
+    lead: lead(group),
+    tableTitle: tableTitle(group),
+    changed: changed(group),
+  };
+}
 
 export const formatScoreError = ({ problem, criterion }: ScoreError, language: Language): string =>
   scoreMessages[language].errors[problem](criterion.name, criterion.most);

@@ -18,6 +18,7 @@ import { formatObstacle, startMessages } from "../eligibility/start.messages.ts"
 import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { nameScaleOwner } from "../scoring/scores.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -120,7 +121,7 @@ export const StartNominationPage = (props: Props) => {
         <h2 id="papers">{messages.papers}</h2>
         <p>
           {needsOnlyMerit(award) ? messages.meritOnly : messages.drawn}{" "}
-          {isScored && messages.scored}
+          {isScored && messages.scored(nameScaleOwner(language, award))}
         </p>
         {!isNationalAward(award) && !needsOnlyMerit(award) && <p>{messages.stateForm}</p>}
         {slotsToUpload.length > 0 && (

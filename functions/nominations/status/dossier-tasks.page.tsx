@@ -19,7 +19,7 @@ import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { describeFileRefusal } from "../files/refusals.messages.ts";
 import { findMissingReportFields } from "../letters/report-documents.rules.ts";
 import { reportStatusHint } from "../letters/report.messages.ts";
-import { scoreMessages } from "../scoring/scores.messages.ts";
+import { getScaleMessages } from "../scoring/scores.messages.ts";
 import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { nominationMessages } from "../dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
@@ -184,7 +184,7 @@ const slotHint = (
   if (refused.length > 0) {
     return refused.map(({ reason }) => describeFileRefusal(reason, language).why).join(" ");
   }
-  if (byScale) return scoreMessages[language].task;
+  if (byScale) return getScaleMessages(language, nomination.award).task;
   if (files.length > 0) return files.map(({ name }) => name).join(", ");
   return isGeneratedSlot(slot) ? reportStatusHint(nomination, language) : undefined;
 };

@@ -5,7 +5,7 @@ import { PledgeSummary } from "../../campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "../../campaigns/pledge.messages.ts";
 import { ScoreTable } from "../dossier-view/scores.page.tsx";
 import { sumScoreColumn } from "../scoring/scores.rules.ts";
-import { scoreMessages } from "../scoring/scores.messages.ts";
+import { getScaleMessages } from "../scoring/scores.messages.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { nominationMessages } from "../dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
@@ -51,13 +51,17 @@ export const NominationFacts = ({
       )}
       {nomination.scoreSheet && (
         <Fold
-          title={scoreMessages[language].tableTitle}
+          title={getScaleMessages(language, nomination.award).tableTitle}
           result={folds.scores(
             String(sumScoreColumn(lines, "self") ?? "–"),
             sumScoreColumn(lines, "checked")?.toString(),
           )}
         >
-          <ScoreTable sheet={nomination.scoreSheet} draft={nomination.dossierVersion === 0} />
+          <ScoreTable
+            award={nomination.award}
+            sheet={nomination.scoreSheet}
+            draft={nomination.dossierVersion === 0}
+          />
         </Fold>
       )}
     </>

@@ -63,6 +63,7 @@ export const CandidatePage = (props: Props) => {
         at={`${pagePathname(pageContext)}/files`}
       />
       <DossierReading
+        award={award}
         language={language}
         nomination={props.nomination}
         dossier={props.dossier}

@@ -1,0 +1,32 @@
+import { expect, it, onTestFinished } from "vitest";
+import { scoreSelf } from "../../../../functions/nominations/scores/score-self.ts";
+import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { aDraft } from "../../../support/a-nomination.ts";
+import { aBloc, blocFixture, blocSeason } from "../../../support/bloc-fixture.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { sampleCriteria, seedScale } from "./scale-fixture.ts";
+
+const inBloc = { award: "FLAG_PROVINCE", seasonId: blocSeason.id, ownerId: "mau-1" } as const;
+
+it.each([
+  ["khối", "can-bo-1", aDraft(inBloc)],
+  ["cụm", "hoa", aDraft()],
+])("says that the scale is that of a %s", async (group, officer, draft) => {
+  const bloc = aBloc(1, [1, 2, 3]);
+  const deps = await blocFixture({ blocs: [bloc], units: 3 });
+  onTestFinished(deps.close);
+  await seedScale(deps);
+  await deps.registry.saveScale(
+    { clusterId: bloc.id, allianceId: "lm-kon-tum", year: 2022, criteria: sampleCriteria },
+    { actor: { kind: "system" }, facts: {} },
+  );
+  await deps.nominations.save({ after: draft, events: [] });
+  const request = (fields?: Record<string, string>) =>
+    deps.request(officer, "/", fields, { id: draft.id });
+  expect(parsePage(await scoreSelf(deps, request())).text).toContain(`trong ${group} sẽ kiểm tra`);
+  await scoreSelf(deps, request({ "points-thanh-lap-moi": "60", "points-cung-co": "35" }));
+  const { text } = parsePage(await showNomination(deps, request()));
+  expect(text).toContain(`thang điểm của ${group};`);
+  expect(text).toContain(`Điểm theo thang của ${group}`);
+  expect(text).not.toContain("cụm, khối");
+});
