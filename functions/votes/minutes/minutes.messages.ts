@@ -76,7 +76,7 @@ export const minutesMessages = {
     remote: (count: number | string) => `dự trực tuyến: ${pad(count)}`,
   },
   attendees: (parts: string) => `Thành viên ${parts}.`,
-  turnout: (parts: string) => `Tham gia: ${parts}.`,
+  turnout: (parts: string) => `Số thành viên ${parts}.`,
   opinions: (summary: string) => `Ý kiến bằng văn bản: ${summary}.`,
   absentees: (names: string) => `Không bỏ phiếu ở vòng này: ${names}.`,
   quorum: (present: number, mayVote: number, quorum: number, share: string) =>

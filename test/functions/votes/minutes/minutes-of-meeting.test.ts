@@ -35,7 +35,7 @@ it("do not call a member absent who attended without voting", () => {
   ]);
   expect(attendance.slice(1)).toEqual([
     "Thành viên dự trực tiếp: 03; dự trực tuyến: 01.",
-    "Tham gia: bỏ phiếu kín: 04; dự họp nhưng không bỏ phiếu: 01.",
+    "Số thành viên bỏ phiếu kín: 04; dự họp nhưng không bỏ phiếu: 01.",
   ]);
 });
 

@@ -147,7 +147,7 @@ describe("the minutes of a council", () => {
 
   it("summarise attendance and name the deputy and the person who entered a written opinion", () => {
     expect(minutes.attendance[1]).toBe(
-      "Tham gia: bỏ phiếu kín: 11; gửi ý kiến bằng văn bản: 02; có người thay bỏ phiếu: 01; vắng mặt: 01.",
+      "Số thành viên bỏ phiếu kín: 11; gửi ý kiến bằng văn bản: 02; có người thay bỏ phiếu: 01; vắng mặt: 01.",
     );
     expect(minutes.members).toContainEqual(
       expect.objectContaining({ presence: "written", enteredBy: "Đỗ Thị Ghi Chép" }),
