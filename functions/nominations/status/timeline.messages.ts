@@ -2,6 +2,7 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 export const timelineMessages = defineMessages({
   vi: {
+    sent: { proposal: "Liên minh HTX gửi tờ trình", decision: "Liên minh HTX ban hành quyết định" },
     events: {
       drafted: "Tạo hồ sơ",
       described: "Sửa nội dung đề nghị",
@@ -20,7 +21,7 @@ export const timelineMessages = defineMessages({
       submitted: "Nộp hồ sơ",
       "stage-opened": "Chuyển bước",
       "stage-approved": "Đồng ý",
-      "submission-issued": "Liên minh HTX gửi tờ trình",
+      "submission-issued": "Liên minh HTX tỉnh gửi tờ trình",
       granted: "Ghi nhận: được khen thưởng",
       "not-granted": "Ghi nhận: không được khen thưởng",
       "stage-escalated": "Quá hạn",
@@ -76,6 +77,10 @@ export const timelineMessages = defineMessages({
     },
   },
   en: {
+    sent: {
+      proposal: "The alliance sent its submission",
+      decision: "The alliance issued its decision",
+    },
     events: {
       drafted: "Dossier created",
       described: "Text changed",
@@ -94,7 +99,7 @@ export const timelineMessages = defineMessages({
       submitted: "Submitted",
       "stage-opened": "Moved on",
       "stage-approved": "Approved",
-      "submission-issued": "The alliance sent its submission",
+      "submission-issued": "The province sent its submission",
       granted: "Recorded: the award was granted",
       "not-granted": "Recorded: the award was not granted",
       "stage-escalated": "Deadline missed",

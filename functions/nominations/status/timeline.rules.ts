@@ -86,7 +86,7 @@ const eventEntry = (
 ): NominationTimelineEntry => ({
   at: event.at,
   kind: event.kind,
-  title: timelineMessages[language].events[event.kind],
+  title: eventTitle(event, language),
   by: actorName(event, names, language),
   lines: eventLines(event, names, language),
 });
@@ -109,6 +109,12 @@ const actorName = ({ actor }: NominationEvent, names: Names, language: Language)
   const person = names.people.find(({ id }) => id === actor.personId)?.name;
   const organisationName = names.organisations.find(({ id }) => id === actor.organisationId)?.name;
   return [person, organisationName].filter((part) => part !== undefined).join(", ");
+};
+
+const eventTitle = ({ kind, facts }: NominationEvent, language: Language): string => {
+  const messages = timelineMessages[language];
+  const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts["kind"]).data;
+  return paper ? messages.sent[paper] : messages.events[kind];
 };
 
 const eventLines = (
