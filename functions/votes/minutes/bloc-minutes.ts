@@ -38,7 +38,7 @@ async function loadDrawn(deps: MinutesDeps, id: Id): Promise<MinutesFile[]> {
     mode: deps.mode,
   };
   const name = `${toFileSlug(`bien ban ${session.bodyName}`)}-${id}.pdf`;
-  return [{ name, bytes: await drawSessionMinutes(deps, session, facts) }];
+  return [{ name, bytes: await drawSessionMinutes(deps, session, () => Promise.resolve(facts)) }];
 }
 
 async function loadUploaded({ files, sessions }: MinutesDeps, id: Id): Promise<MinutesFile[]> {

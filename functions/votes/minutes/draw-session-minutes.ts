@@ -9,11 +9,12 @@ import { buildMinutes } from "./minutes.rules.ts";
 export async function drawSessionMinutes(
   deps: Pick<Deps, "drawMinutes" | "publicUrl" | "registry">,
   session: Session,
-  facts: Pick<MinutesFacts, "leaderId" | "mode" | "voted">,
+  loadFacts: () => Promise<Pick<MinutesFacts, "leaderId" | "mode" | "voted">>,
 ): Promise<Uint8Array> {
   const { allianceId, openedBy } = session;
   const { electorate } = withCountedElectorate(session, session.results[0] ?? {});
-  const [organisations, names, legalChanges] = await Promise.all([
+  const [facts, organisations, names, legalChanges] = await Promise.all([
+    loadFacts(),
     deps.registry.findOrganisations([
       ...electorate.map(({ organisationId }) => organisationId),
       ...(allianceId === undefined ? [] : [allianceId]),

@@ -26,14 +26,13 @@ export async function minutesReply(
 ): Promise<Reply> {
   if (session.state !== "announced")
     throw new NotFound(`Session ${session.id} has no minutes in state ${session.state}`);
-  const [leader, voted] = await Promise.all([
-    session.leader ?? loadCurrentLeader(deps, session, clusters),
-    loadLegacyVoterIds(deps, session),
-  ]);
-  const bytes = await drawSessionMinutes(deps, session, {
-    leaderId: leader?.organisationId,
-    voted,
-    mode: pageContext.mock ? "mock" : "configured",
+  const bytes = await drawSessionMinutes(deps, session, async () => {
+    const [leader, voted] = await Promise.all([
+      session.leader ?? loadCurrentLeader(deps, session, clusters),
+      loadLegacyVoterIds(deps, session),
+    ]);
+    const mode = pageContext.mock ? "mock" : "configured";
+    return { leaderId: leader?.organisationId, voted, mode };
   });
   return pdfReply(bytes, `bien-ban-${toLocalDate(session.opensAt)}.pdf`);
 }

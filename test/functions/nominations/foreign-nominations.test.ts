@@ -36,6 +36,7 @@ describe("another unit’s nomination", () => {
     expect(own.links.map(({ href }) => href)).toEqual([
       `/nominations/${id}`,
       "/nominations/new",
+      "/blocs",
       "/earlier-awards",
     ]);
     expect((await ask("list", { by: signedInAs("lan") })).tasks).toEqual([]);
