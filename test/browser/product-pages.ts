@@ -327,7 +327,11 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "new-season", path: "/registry/seasons/new", as: desk },
     { name: "season-days", path: "/registry/seasons/co-thi-dua-2022", as: desk },
     { name: "province-seasons", path: "/province/seasons", as: demoUsers.reviewerIn["Gia Lai"] },
-    { name: "province-season", path: "/province/seasons/lien-minh-htx-lam-dong-nam-2022", as: demoUsers.reviewerIn["Lâm Đồng"] },
+    {
+      name: "province-season",
+      path: "/province/seasons/lien-minh-htx-lam-dong-nam-2022",
+      as: demoUsers.reviewerIn["Lâm Đồng"],
+    },
     { name: "new-cluster", path: "/registry/clusters/2023/new", as: desk },
     { name: "scale", path: "/registry/clusters/2022/tay-nguyen/scale", as: desk },
     { name: "merge", path: "/registry/mergers/new", as: administrator },

@@ -1,6 +1,9 @@
 import { type BrowserPage, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import { submitNomination, uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
+import {
+  submitNomination,
+  uploadAndWaitForChecks,
+} from "../../infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
 import { createDraftNomination } from "../journeys/create-nomination.ts";
 import { giaLaiSeason, loadProvincialSeason } from "../journeys/provincial-season.ts";
@@ -38,9 +41,16 @@ export async function playBlocMeeting(host: SeasonHost): Promise<string> {
   });
   await submit(url, reviewer, "/blocs?year=2023");
 
-  const { id, name, officer } = await createDraftNomination(host, { season: giaLaiSeason.id, award: "FLAG_PROVINCE" });
+  const { id, name, officer } = await createDraftNomination(host, {
+    season: giaLaiSeason.id,
+    award: "FLAG_PROVINCE",
+  });
   const picture = { mediaType: "image/png", bytes: aSealPicture(200) };
-  const papers = (["score-sheet", "tax-confirmation"] as const).map((slot) => ({ ...picture, slot, fileName: `${slot}.png` }));
+  const papers = (["score-sheet", "tax-confirmation"] as const).map((slot) => ({
+    ...picture,
+    slot,
+    fileName: `${slot}.png`,
+  }));
   await uploadAndWaitForChecks(url, id, officer, papers);
   await submitNomination(url, id, officer);
   await host.settled();

@@ -88,7 +88,10 @@ async function drawCouncil(deps: ContentDeps, id: string) {
   if (session?.state !== "announced") return [];
   const facts = { leaderId: undefined, voted: new Set<string>(), mode: deps.mode };
   return [
-    { name: `bien-ban-bo-phieu-${id}.pdf`, bytes: await drawSessionMinutes(deps, session, facts) },
+    {
+      name: `bien-ban-bo-phieu-${id}.pdf`,
+      bytes: await drawSessionMinutes(deps, session, () => Promise.resolve(facts)),
+    },
   ];
 }
 

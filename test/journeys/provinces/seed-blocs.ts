@@ -11,7 +11,13 @@ export async function seedBlocs(host: SeasonHost, name: string) {
   const units = [1, 2, 3, 4, 5, 6].map((number) => `mau-${number}`);
   const [voting, meeting] = [`${allianceId}-khoi-1`, `${allianceId}-khoi-2`] as const;
   await host.invoke("LoadRegistry", {
-    organisations: units.map((id) => ({ id, kind: "cooperative", name: `HTX ${id}`, province: "Gia Lai", from })),
+    organisations: units.map((id) => ({
+      id,
+      kind: "cooperative",
+      name: `HTX ${id}`,
+      province: "Gia Lai",
+      from,
+    })),
     people: units.map((id) => ({ id, name: `Cán bộ ${id}`, email: `${id}@mau.example` })),
     roles: units.map((id) => ({ role: "officer", organisationId: id, personId: id, from })),
     clusters: [voting, meeting].map((id, index) => ({
@@ -38,11 +44,16 @@ export async function seedBlocs(host: SeasonHost, name: string) {
   });
   const officer = officerOf("htx-van-tai-dien-hong");
   const ranked = await nominate(host, { name: "Diên Hồng", award, officer }, "appraised");
-  const recorded = await submitAs(host, officer, `${routes.newMeeting()}?season=${season}&cluster=${meeting}`, {
-    date: "03/10/2022",
-    present: "4",
-    [`rank-${ranked}`]: "1",
-  });
+  const recorded = await submitAs(
+    host,
+    officer,
+    `${routes.newMeeting()}?season=${season}&cluster=${meeting}`,
+    {
+      date: "03/10/2022",
+      present: "4",
+      [`rank-${ranked}`]: "1",
+    },
+  );
   const meetingId = new URL(recorded.url).pathname.split("/").at(-1)!;
   return { blocIds: [voting, meeting], candidate, sessionId, meetingId };
 }
