@@ -71,8 +71,11 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   const tasks = [
     ...work.flat(),
     ...listDossiers(owned),
-    ...groupObjections(lists.objections).flatMap((objections) =>
-      listWork("objection", { objections }, now),
+    ...markCut(
+      groupObjections(lists.objections.items).flatMap((objections) =>
+        listWork("objection", { objections }, now),
+      ),
+      lists.objections.hasMore,
     ),
     ...listDossiers(appraised),
     ...lists.awaitedAnswers.flatMap((awaited) => listWork("submission", awaited, now)),

@@ -89,7 +89,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
           taskSources.listAwaitedAnswers(seat.organisationId),
         ),
       ),
-      oversees ? nominations.listOpenObjections() : [],
+      oversees ? taskSources.listLatestObjections() : none,
       oversees ? taskSources.listEscalations() : [],
       has("desk") ? taskSources.listMissedDrafts() : [],
     ]);
