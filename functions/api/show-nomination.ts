@@ -13,7 +13,7 @@ import {
   yearOf,
 } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { isNationalAward } from "../../schemas/catalogue/awards.ts";
-import type { NominationTimelineEntry } from "../nominations/status/timeline.rules.ts";
+import type { NominationTimelineEntry } from "../nominations/status/timeline/timeline.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import { NominationResponse, toNominationListItem } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";

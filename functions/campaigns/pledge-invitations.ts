@@ -5,7 +5,7 @@ import { routes } from "../../schemas/routes/routes.ts";
 import type { Deps } from "../ports/deps.ts";
 import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";
 import type { Organisation } from "../../schemas/registry/registry.ts";
-import type { SeatHolder } from "../ports/registry.ts";
+import type { SeatHolder } from "../ports/registry/registry.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 
 /**

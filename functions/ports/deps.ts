@@ -17,7 +17,7 @@ import type {
   ParticipationLog,
   TranscriptionEncryptor,
   SeatingStore,
-} from "./ballots.ts";
+} from "./votes/ballots.ts";
 import type {
   ClaimedDocumentReader,
   DecisionArchive,
@@ -30,7 +30,7 @@ import type {
   SignatureReader,
   SigningKeyFingerprintLoader,
 } from "./decisions.ts";
-import type { StallStore, WaitingCountStore } from "./desk.ts";
+import type { StallStore, WaitingCountStore } from "./work/desk.ts";
 import type {
   ArchivePacker,
   DocxRenderer,
@@ -41,18 +41,18 @@ import type {
 import type { DossierFileStore, FileInspector, OpinionScanStore, WordTextReader } from "./files.ts";
 import type { MailRecordStore, Mailer } from "./mail.ts";
 import type { DataFormatStore } from "./migrations.ts";
-import type { NominationStore, PeopleListStore } from "./nominations.ts";
+import type { NominationStore, PeopleListStore } from "./nominations/nominations.ts";
 import type { LastCheckStore, OperationStore, VotingKeyProbe } from "./operation.ts";
-import type { ImportedAwardStore, Registry, RegistryImporter } from "./registry.ts";
+import type { ImportedAwardStore, Registry, RegistryImporter } from "./registry/registry.ts";
 import type { ReportSumStore } from "./reports.ts";
-import type { RegistrySheetStore, SeatChangeStore } from "./seat-changes.ts";
-import type { SessionStore } from "./sessions.ts";
-import type { SignedCopyChecker, SubmissionStore } from "./submissions.ts";
-import type { TaskSources } from "./task-sources.ts";
+import type { RegistrySheetStore, SeatChangeStore } from "./registry/seat-changes.ts";
+import type { SessionStore } from "./votes/sessions.ts";
+import type { SignedCopyChecker, SubmissionStore } from "./nominations/submissions.ts";
+import type { TaskSources } from "./work/task-sources.ts";
 import type { Clock, Hasher, Random } from "./system.ts";
 import type { ChangeFeed, WebhookSender, WebhookStore } from "./webhooks.ts";
 import type { WorkflowClient } from "./workflows.ts";
-import type { EarlierAwardStore } from "./earlier-awards.ts";
+import type { EarlierAwardStore } from "./registry/earlier-awards.ts";
 import type { NewLink } from "../../schemas/auth/link.ts";
 
 /**

@@ -96,7 +96,7 @@ function isParty(viewer: Viewer, party: Party): boolean {
 export const findResponsibleSeat = ({ responsible }: Work): Seat | undefined =>
   responsible.find((party) => "role" in party);
 
-/** Groups tasks into rows. What stands still comes first, longest first; then by deadline. */
+/** Groups tasks into rows. Stalled work comes first, oldest first; the rest is by deadline. */
 export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
   // Several lists can hold one record.
   const unique = Map.groupBy(tasks, ({ kind, subject, href }) => `${kind} ${subject.id} ${href}`);
@@ -145,7 +145,7 @@ export const markCut = (work: readonly Work[], hasMore: boolean): ListedWork[] =
 
 export const dueOf = ({ deadline, since }: Work): Instant => deadline?.due ?? since;
 
-/** Groups the late work that stalls no dossier into rows, whoever it waits for. */
+/** Groups the late work that stalls no dossier into rows, regardless of who is responsible. */
 export const listLateWork = (work: readonly ListedWork[], now: Instant): TaskRow[] =>
   groupTasks(
     work

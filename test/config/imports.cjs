@@ -120,7 +120,7 @@ module.exports = {
         path: "^functions/[^/]+/[^/]+/",
         pathNot: [
           "^functions/$1/$2/",
-          "^functions/(platform|adapters)/",
+          "^functions/(platform|ports|adapters)/",
           ...shared,
           rulesAndMessages,
         ],

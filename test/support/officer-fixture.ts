@@ -3,7 +3,7 @@ import { chainEvents } from "../../schemas/values/audit-chain.ts";
 import { StaleWrite } from "../../functions/platform/pure/errors.ts";
 import type { LinkStore } from "../../functions/ports/auth.ts";
 import type { DossierFileStore } from "../../functions/ports/files.ts";
-import type { NominationStore } from "../../functions/ports/nominations.ts";
+import type { NominationStore } from "../../functions/ports/nominations/nominations.ts";
 import type { Slot } from "../../schemas/catalogue/documents/slots.ts";
 import type { DossierFile, DossierVersion } from "../../schemas/files/dossier.ts";
 import type { NominationEvent } from "../../schemas/nominations/event.ts";

@@ -1,6 +1,6 @@
 import type * as z from "zod";
 import { isInForce } from "../../schemas/values/dates.ts";
-import type { Registry } from "../../functions/ports/registry.ts";
+import type { Registry } from "../../functions/ports/registry/registry.ts";
 import { RegistryFile } from "../../schemas/registry/registry-file.ts";
 
 /** Creates a read-only in-memory registry from the contents of a data file. Writes are rejected. */

@@ -4,7 +4,7 @@ import { SessionSummary } from "../../../schemas/votes/session.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
-import type { SessionStore } from "../../ports/sessions.ts";
+import type { SessionStore } from "../../ports/votes/sessions.ts";
 import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";

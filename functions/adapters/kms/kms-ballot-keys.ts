@@ -17,7 +17,7 @@ import { Ballot } from "../../../schemas/ballots/ballot.ts";
 import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
 import { AgreedBallot } from "../../../schemas/ballots/written-opinion.ts";
 import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
-import type { BallotKeys } from "../../ports/ballots.ts";
+import type { BallotKeys } from "../../ports/votes/ballots.ts";
 import { callAws } from "../aws-errors.ts";
 import type { RecordVerifier } from "./kms-record-signing.ts";
 import { deriveEnvelopeKey, envelopePartBytes } from "../crypto/encrypt-ballot.ts";

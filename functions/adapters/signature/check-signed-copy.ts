@@ -2,7 +2,7 @@ import { BitString, fromBER } from "asn1js";
 import type { Certificate, RelativeDistinguishedNames } from "pkijs";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { SignedCopyChecker } from "../../ports/submissions.ts";
+import type { SignedCopyChecker } from "../../ports/nominations/submissions.ts";
 import { oid } from "./certificates.ts";
 import { findByteRanges, type SignedRange } from "./check-signature.ts";
 import { showsSamePages } from "./compare-pages.ts";

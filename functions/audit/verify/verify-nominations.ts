@@ -6,7 +6,7 @@ import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { withCountedElectorate } from "../../votes/seats/seats.rules.ts";
-import type { DecryptedBallots } from "../../ports/ballots.ts";
+import type { DecryptedBallots } from "../../ports/votes/ballots.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { checkAnnouncedResults } from "../checks/check-announced.rules.ts";
 import { checkBallotBox, type BoxContents } from "../checks/check-ballot-box.rules.ts";

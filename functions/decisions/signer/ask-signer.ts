@@ -5,7 +5,7 @@ import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { signatureRequestEmail } from "../record/decision.mails.ts";
 import { findConflictingAwardees } from "../../work/records/signer-conflicts.ts";
 import { noEligibleSignerEmail } from "./signer-conflicts.mails.ts";

@@ -8,7 +8,7 @@ import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { loadRecusalCheck, loadRecusedHolders } from "../../nominations/routing/recusals.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { applyReassignment } from "../../nominations/routing/reassignment.rules.ts";
 import type { SeatChoice } from "./reassign.rules.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";

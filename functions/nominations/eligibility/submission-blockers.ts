@@ -3,7 +3,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { Registry } from "../../ports/registry.ts";
+import type { Registry } from "../../ports/registry/registry.ts";
 import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
 import { loadSubmittedAwards } from "../dossier/season-nominations.ts";
 import { loadPastAwards } from "./past-awards.ts";

@@ -11,8 +11,8 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { toFileSlug } from "../../platform/pure/file-name.ts";
 import { pdfReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { NominationStore } from "../../ports/nominations.ts";
-import type { Registry } from "../../ports/registry.ts";
+import type { NominationStore } from "../../ports/nominations/nominations.ts";
+import type { Registry } from "../../ports/registry/registry.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
 import { buildReturnNotice } from "./return-notice.rules.ts";
 

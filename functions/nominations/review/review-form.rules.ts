@@ -12,7 +12,7 @@ import {
   toGivenPoints,
   wholePoints,
 } from "../scoring/points-form.rules.ts";
-import { reviewListMessages } from "./review-list.messages.ts";
+import { reviewListMessages } from "./list/review-list.messages.ts";
 import { reviewMessages } from "../dossier-view/review.messages.ts";
 import {
   listReturnableParts,

@@ -6,7 +6,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { NominationChange } from "../../ports/nominations.ts";
+import type { NominationChange } from "../../ports/nominations/nominations.ts";
 import type { ResumeResult } from "../../ports/workflows.ts";
 
 /**

@@ -13,7 +13,7 @@ import type { SignedInRequest } from "../../platform/page.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { Registry } from "../../ports/registry.ts";
+import type { Registry } from "../../ports/registry/registry.ts";
 import { ChooseAwardPage } from "./choose-award.page.tsx";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
 import {

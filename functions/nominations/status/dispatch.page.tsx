@@ -8,7 +8,7 @@ import {
   formatSubmissionName,
   submissionFactMessages,
 } from "../dossier/submission-facts.messages.ts";
-import { traceMessages } from "./trace.messages.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 
 /** Renders what the holder can do with a dossier that awaits its submission. */

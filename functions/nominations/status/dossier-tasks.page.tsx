@@ -23,7 +23,7 @@ import { getScaleMessages } from "../scoring/scores.messages.ts";
 import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { nominationMessages } from "../dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
-import { traceMessages } from "./trace.messages.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders a draft's task list, and a button for the next step. A returned dossier has only the button. */
 export const DossierTasks = (view: NominationView) => {

@@ -10,8 +10,8 @@ import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findFreezeSeat } from "../../platform/pure/permissions.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { NominationStore } from "../../ports/nominations.ts";
-import type { Registry } from "../../ports/registry.ts";
+import type { NominationStore } from "../../ports/nominations/nominations.ts";
+import type { Registry } from "../../ports/registry/registry.ts";
 import { extractConsultations } from "../consultation/offices.rules.ts";
 import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
@@ -23,7 +23,7 @@ import { loadScoringScale } from "../scoring/scoring-scale.ts";
 import { listConfirmableFacts } from "../report-content/writing.rules.ts";
 import { getStageRoute } from "../routing/routes.rules.ts";
 import { type NominationStatus, buildProgressTrack } from "./status.rules.ts";
-import { buildNominationTimeline, isHistory } from "./timeline.rules.ts";
+import { buildNominationTimeline, isHistory } from "./timeline/timeline.rules.ts";
 
 type StatusDeps = Pick<
   Deps,

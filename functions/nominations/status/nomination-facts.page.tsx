@@ -11,7 +11,7 @@ import { nominationMessages } from "../dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 import { DossierFileList, ProvinceSubmissionFiles } from "../dossier-view/dossier-parts.page.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
-import { traceMessages } from "./trace.messages.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders a nomination's current text, pledge and scores. */
 export const NominationFacts = ({

@@ -1,7 +1,7 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
-import { traceMessages } from "./trace.messages.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
   ConsultationsSection,

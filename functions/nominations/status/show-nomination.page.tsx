@@ -16,7 +16,7 @@ import { UnpledgedNotice } from "../dossier-view/unpledged.page.tsx";
 import { UnlistedNotice } from "../dossier-view/unlisted.page.tsx";
 import { filesOfVersion } from "../files/file-order.rules.ts";
 import { QuestionsSection, OpenQuestionNotice } from "./questions-section.page.tsx";
-import { HistoryCard } from "./history.page.tsx";
+import { HistoryCard } from "./timeline/history.page.tsx";
 import { DossierTasks, DossierTasksFold } from "./dossier-tasks.page.tsx";
 import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
 import { nominationMessages } from "../dossier/nomination.messages.ts";

@@ -9,7 +9,7 @@ import {
 } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
-import { loadTrace } from "./load-trace.ts";
+import { loadTrace } from "./trace/load-trace.ts";
 import { loadStatusOf } from "./load-status.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
 import type { NominationNotice, NominationView } from "./status.rules.ts";

@@ -1,7 +1,7 @@
 import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
-import { traceMessages } from "./trace.messages.ts";
-import { DueDate, TraceSection } from "./trace.page.tsx";
+import { traceMessages } from "./trace/trace.messages.ts";
+import { DueDate, TraceSection } from "./trace/trace.page.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";

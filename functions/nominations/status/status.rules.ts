@@ -3,7 +3,7 @@ import type { AmendmentSummary } from "../../../schemas/decision.ts";
 import type { DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Trace } from "./trace.rules.ts";
+import type { Trace } from "./trace/trace.rules.ts";
 import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Pledge } from "../../../schemas/registry/pledge.ts";
@@ -15,7 +15,7 @@ import type { AnsweredObjection } from "../consultation/objections.rules.ts";
 import type { Question } from "../consultation/questions.rules.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import type { ConfirmableFact } from "../report-content/writing.rules.ts";
-import type { NominationTimelineEntry } from "./timeline.rules.ts";
+import type { NominationTimelineEntry } from "./timeline/timeline.rules.ts";
 import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { QrCodeShape } from "../../../schemas/documents/document.ts";
 

@@ -9,7 +9,7 @@ import { listStageResults } from "../evidence/stage-results.rules.ts";
 import { summaryCardMessages } from "../evidence/summary-card.messages.ts";
 import { nominationMessages } from "../dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
-import { traceMessages } from "./trace.messages.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 
 type Step = NominationView["trackSteps"][number];

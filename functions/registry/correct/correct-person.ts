@@ -13,7 +13,7 @@ import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure
 import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { followUpOnCorrection, saveCorrection } from "../people/correct-record.ts";
 import { loadManagedOrganisation } from "../units/managed-provinces.ts";
 import { proposeChange } from "../proposals/propose-change.ts";

@@ -2,7 +2,7 @@ import type { Person } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { inviteAtNewAddress } from "../../votes/seats/invite-at-new-address.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatChangeContext } from "../../ports/seat-log.ts";
+import type { SeatChangeContext } from "../../ports/registry/seat-log.ts";
 import { forwardPendingWork } from "./forward-pending-work.ts";
 import { recordCorrectedMails } from "./people.mails.ts";
 import type { DailyDigestDeps } from "../../work/digest/send-digest.ts";

@@ -9,7 +9,7 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { seatEndingProposedMail } from "../seats/ending.mails.ts";
 import { mergerProposedMail } from "../units/merger.mails.ts";
 import { mergerLogFacts, type Merger } from "../../../schemas/rules/registry/merger.rules.ts";

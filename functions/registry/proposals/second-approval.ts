@@ -4,7 +4,7 @@ import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 import type { SeatEvent } from "../../../schemas/registry/seat-change.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import {
   addressChangesAsTerms,
   isInitialSetup,

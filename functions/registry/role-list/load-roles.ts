@@ -5,7 +5,7 @@ import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 import { comparePersonNames, compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { type ListedRole, matchesRoleFilter, type RoleFilter } from "./role-filter.rules.ts";
 
 type LoadedRoles = {

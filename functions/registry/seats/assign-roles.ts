@@ -4,7 +4,7 @@ import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { Precondition } from "../../ports/seat-log.ts";
+import type { Precondition } from "../../ports/registry/seat-log.ts";
 import { rolesAssignedMail } from "../people/people.mails.ts";
 
 /** Roles to assign at one organisation, their new holder, and who authorised the assignment. */

@@ -3,8 +3,8 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { dayBefore, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
-import type { Precondition } from "../../ports/seat-log.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
+import type { Precondition } from "../../ports/registry/seat-log.ts";
 import { seatEndedMail } from "./ending.mails.ts";
 import { type StallDeps, recordStallsAtSeats } from "../../work/stalls/record-stalls.ts";
 

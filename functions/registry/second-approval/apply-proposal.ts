@@ -5,8 +5,8 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
-import type { Precondition } from "../../ports/seat-log.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
+import type { Precondition } from "../../ports/registry/seat-log.ts";
 import { notifyNewHolder } from "../seats/notify-new-holder.ts";
 import {
   type PersonCorrection,

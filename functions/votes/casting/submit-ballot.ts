@@ -4,7 +4,7 @@ import type { Id } from "../../../schemas/primitives.ts";
 import type { BallotAnswer, Session, Voter } from "../../../schemas/votes/session.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { reportFailure, reportResumeFailure } from "../../platform/report-failure.ts";
-import type { CastOutcome } from "../../ports/ballots.ts";
+import type { CastOutcome } from "../../ports/votes/ballots.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /** The receipt of a cast ballot, or why it was not cast. */

@@ -2,7 +2,7 @@ import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { SeatingOutcome } from "../../ports/ballots.ts";
+import type { SeatingOutcome } from "../../ports/votes/ballots.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildDeputyInvitation } from "../casting/ballot-link.ts";
 import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";

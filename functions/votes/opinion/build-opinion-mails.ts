@@ -3,7 +3,7 @@ import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../casting/ballot-link.ts";
 import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";

@@ -82,7 +82,7 @@ export type OpinionReaderRole = "enters" | "compares";
  * Returns the viewer's role for a session's written opinions, if any. In a cluster, the leader
  * enters and the desk checks, because the members compete for its flags and could collude. In the
  * council, the desk enters and a member who is not on the desk checks. In a bloc, a reviewer
- * checks. If the alliance leads it, whoever opened the session enters.
+ * checks. If the alliance leads the bloc, the person who opened the session enters.
  */
 export const getOpinionReaderRole = (
   viewer: Viewer,

@@ -13,7 +13,7 @@ import { step } from "../../platform/step.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

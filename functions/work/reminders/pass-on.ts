@@ -13,7 +13,7 @@ import {
 } from "../../nominations/dossier/recipients.ts";
 import { loadRecusalCheck, loadRecusedHolders } from "../../nominations/routing/recusals.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { NominationChange } from "../../ports/nominations.ts";
+import type { NominationChange } from "../../ports/nominations/nominations.ts";
 import { passedOnMail, type PassOnNotice, takeOverMail } from "./pass-on.mails.ts";
 import { excludeStoredMails } from "./send-new-mails.ts";
 import { administratorSeat, deskSeat } from "../../../schemas/work/obligation.ts";

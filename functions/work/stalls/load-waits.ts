@@ -9,7 +9,7 @@ import { votingScopes } from "../../nominations/routing/desk-actions.rules.ts";
 import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { UndeliveredMails } from "../../ports/mail.ts";
-import type { SeatHolder } from "../../ports/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { manualReminderId } from "../digest/digest.mails.ts";
 import { findStageWork } from "../kinds.rules.ts";
 import { type DossierDeps, type KnownRecords, loadDossiers } from "../records/load-dossiers.ts";

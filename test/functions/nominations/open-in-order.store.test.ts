@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { OpenNominationFilter } from "../../../functions/ports/nominations.ts";
+import type { OpenNominationFilter } from "../../../functions/ports/nominations/nominations.ts";
 import { aNominationInStage } from "../../support/a-nomination.ts";
 import { anId } from "../../support/a-session.ts";
 import { storedFixture, type StoredFixture } from "../../support/stored-fixture.ts";

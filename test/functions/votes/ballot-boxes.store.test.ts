@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openBallotTable } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
-import type { BallotBoxStore } from "../../../functions/ports/ballots.ts";
+import type { BallotBoxStore } from "../../../functions/ports/votes/ballots.ts";
 import { anId } from "../../support/a-session.ts";
 import { startEmbeddedStores } from "../../support/embedded-stores.ts";
 

@@ -3,7 +3,7 @@ import { openBallotTable } from "../../../functions/adapters/dynamodb/ballots/ba
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { dynamoSeating } from "../../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { systemRandom } from "../../../functions/adapters/system.ts";
-import type { BallotBoxStore, SeatingStore } from "../../../functions/ports/ballots.ts";
+import type { BallotBoxStore, SeatingStore } from "../../../functions/ports/votes/ballots.ts";
 import { anId } from "../../support/a-session.ts";
 import { startEmbeddedStores } from "../../support/embedded-stores.ts";
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SessionResponse, showSession as sessionApi } from "../../../functions/api/show-session.ts";
 import { checkAnnouncedResults } from "../../../functions/audit/checks/check-announced.rules.ts";
-import { buildNominationTimeline } from "../../../functions/nominations/status/timeline.rules.ts";
+import { buildNominationTimeline } from "../../../functions/nominations/status/timeline/timeline.rules.ts";
 import { buildAnnouncement } from "../../../functions/votes/announce/announcement.rules.ts";
 import { showSession } from "../../../functions/votes/status/show-session.ts";
 import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";

@@ -121,7 +121,7 @@ describe("when its owner is gone", () => {
     expect(await deps.rows("council-1")).toEqual([]);
   });
 
-  it("whoever ends the last reviewer's role is told first what waits there", async () => {
+  it("warns of the waiting work before the last reviewer's role is ended", async () => {
     await happen({ act: "arrive", stage: "province-review" });
     const params = { organisation: "lm-kon-tum", role: "reviewer" };
     const { text } = parsePage(

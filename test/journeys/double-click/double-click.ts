@@ -45,7 +45,7 @@ const identityAttribute =
   /^(?:\w*[PS]K|id|number|hash|previous|left|chainHead|stamp|ttl|version)$/u;
 const maxGapMs = 1_000;
 
-/** Sign-in sessions, codes and links are made anew for each request. */
+/** Sign-in sessions, codes and links are new for each request. */
 const isCredential = ({ PK, SK }: TableItem) =>
   /^(?:COOKIE|LINK|MAIL)/u.test(PK) || SK.startsWith("LINK");
 

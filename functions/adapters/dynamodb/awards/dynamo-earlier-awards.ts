@@ -1,6 +1,6 @@
 import { earlierAwardDigest } from "../../../../schemas/earlier-awards/earlier-award.rules.ts";
 import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
-import type { EarlierAwardStore } from "../../../ports/earlier-awards.ts";
+import type { EarlierAwardStore } from "../../../ports/registry/earlier-awards.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { sha256Hex } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";

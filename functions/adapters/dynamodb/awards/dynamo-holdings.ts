@@ -4,8 +4,8 @@ import {
   isDecidingRole,
   serialiseSeats,
 } from "../../../../schemas/rules/registry/seat-log.rules.ts";
-import type { Registry } from "../../../ports/registry.ts";
-import type { SeatChangeContext } from "../../../ports/seat-log.ts";
+import type { Registry } from "../../../ports/registry/registry.ts";
+import type { SeatChangeContext } from "../../../ports/registry/seat-log.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";

@@ -5,7 +5,7 @@ import { Organisation, PastAward } from "../../../../schemas/registry/registry.t
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import { aggregateAwards } from "../../../../schemas/rules/fairness-sums.rules.ts";
-import type { Registry } from "../../../ports/registry.ts";
+import type { Registry } from "../../../ports/registry/registry.ts";
 import { keys } from "../keys.ts";
 import { buildAwardSumWrite } from "../report-sums.ts";
 import type { WorkTable } from "../work-table.ts";

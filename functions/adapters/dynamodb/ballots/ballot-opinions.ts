@@ -1,7 +1,7 @@
 import { TransactWriteCommand } from "@aws-sdk/lib-dynamodb";
 import { WrittenOpinion } from "../../../../schemas/ballots/written-opinion.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
-import type { BallotBoxStore } from "../../../ports/ballots.ts";
+import type { BallotBoxStore } from "../../../ports/votes/ballots.ts";
 import { mapAwsError } from "../../aws-errors.ts";
 import {
   type BallotTable,

@@ -2,7 +2,7 @@ import { PutCommand, TransactWriteCommand, UpdateCommand } from "@aws-sdk/lib-dy
 import { BallotBox, EncryptedBallot, VoterMarker } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Id } from "../../../../schemas/primitives.ts";
 import { NotFound, StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
-import type { BallotBoxStore, CastOutcome } from "../../../ports/ballots.ts";
+import type { BallotBoxStore, CastOutcome } from "../../../ports/votes/ballots.ts";
 import { callAws, mapAwsError } from "../../aws-errors.ts";
 import { createOpinionMethods } from "./ballot-opinions.ts";
 import {

@@ -1,6 +1,6 @@
 import { DossierFile } from "../../../../schemas/files/dossier.ts";
 import { BlocMeeting } from "../../../../schemas/votes/bloc-meeting.ts";
-import type { SessionStore } from "../../../ports/sessions.ts";
+import type { SessionStore } from "../../../ports/votes/sessions.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { BodySessionsRow } from "../session-items.ts";
 import type { TableWrite } from "../table-writes.ts";

@@ -5,7 +5,7 @@ import { Unavailable } from "../../../platform/pure/errors.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
-import type { SeatingStore, SeatingOutcome } from "../../../ports/ballots.ts";
+import type { SeatingStore, SeatingOutcome } from "../../../ports/votes/ballots.ts";
 import { mapAwsError } from "../../aws-errors.ts";
 import {
   type BallotTable,

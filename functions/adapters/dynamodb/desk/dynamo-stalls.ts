@@ -2,7 +2,7 @@ import * as z from "zod";
 import { Id } from "../../../../schemas/primitives.ts";
 import { MissedDrafts, Stall, stallKinds } from "../../../../schemas/nominations/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import type { StallStore } from "../../../ports/desk.ts";
+import type { StallStore } from "../../../ports/work/desk.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";

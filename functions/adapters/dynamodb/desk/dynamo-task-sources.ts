@@ -8,7 +8,7 @@ import {
 import { Session, SessionSummary } from "../../../../schemas/votes/session.ts";
 import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import type { Clock } from "../../../ports/system.ts";
-import type { TaskSources } from "../../../ports/task-sources.ts";
+import type { TaskSources } from "../../../ports/work/task-sources.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";

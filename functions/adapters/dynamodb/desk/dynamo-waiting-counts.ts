@@ -2,7 +2,7 @@ import * as z from "zod";
 import { Instant } from "../../../../schemas/primitives.ts";
 import { WaitingCount, WaitingTotals } from "../../../../schemas/nominations/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import type { WaitingCountStore } from "../../../ports/desk.ts";
+import type { WaitingCountStore } from "../../../ports/work/desk.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";

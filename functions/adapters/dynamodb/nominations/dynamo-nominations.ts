@@ -14,7 +14,7 @@ import { hashNominationRecords } from "../../../../schemas/rules/record-hashes.r
 import { QueuedReview } from "../../../../schemas/work/queued-review.ts";
 import { awaitsDispatch, isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
 import { isNationalAward } from "../../../../schemas/catalogue/awards.ts";
-import type { NominationStore } from "../../../ports/nominations.ts";
+import type { NominationStore } from "../../../ports/nominations/nominations.ts";
 import {
   awaitedSeat,
   buildAppraisalKeys,

@@ -1,6 +1,6 @@
 import { DossierFile } from "../../../../schemas/files/dossier.ts";
 import { ListedPerson, PeopleList } from "../../../../schemas/nominations/people-list.ts";
-import type { PeopleListStore } from "../../../ports/nominations.ts";
+import type { PeopleListStore } from "../../../ports/nominations/nominations.ts";
 import { padTo6, type ItemKey } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 

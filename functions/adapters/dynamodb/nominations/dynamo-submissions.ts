@@ -11,7 +11,7 @@ import {
   SubmissionAnswer,
 } from "../../../../schemas/submissions/submission-answer.ts";
 import { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
-import type { SubmissionStore } from "../../../ports/submissions.ts";
+import type { SubmissionStore } from "../../../ports/nominations/submissions.ts";
 import { listDeskAlerts } from "../desk/desk-alerts.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey } from "../keys.ts";

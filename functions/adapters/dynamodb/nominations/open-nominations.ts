@@ -5,7 +5,10 @@ import {
   Nomination,
 } from "../../../../schemas/nominations/nomination.ts";
 import { Id } from "../../../../schemas/primitives.ts";
-import type { NominationStore, OpenNominationFilter } from "../../../ports/nominations.ts";
+import type {
+  NominationStore,
+  OpenNominationFilter,
+} from "../../../ports/nominations/nominations.ts";
 import type { Page } from "../../../ports/paging.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";

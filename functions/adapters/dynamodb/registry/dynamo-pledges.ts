@@ -1,7 +1,7 @@
 import { CampaignYear, Pledge, PledgeSum } from "../../../../schemas/registry/pledge.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
-import type { Registry } from "../../../ports/registry.ts";
+import type { Registry } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";

@@ -8,7 +8,7 @@ import {
 import { isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import type { RegistrySheetStore } from "../../../ports/seat-changes.ts";
+import type { RegistrySheetStore } from "../../../ports/registry/seat-changes.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { loadSeatLogHead, writeWithSeatLog, listImportIds } from "../seats/dynamo-seat-log.ts";
 import { indexPartitions } from "../index-partitions.ts";

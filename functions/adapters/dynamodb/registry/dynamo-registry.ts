@@ -11,7 +11,7 @@ import {
   serialiseSeats,
 } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { compareNames } from "../../../../schemas/values/name-order.ts";
-import type { Registry, SeatHolder } from "../../../ports/registry.ts";
+import type { Registry, SeatHolder } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { createJoinRequestMethods } from "../seats/join-requests.ts";
 import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";

@@ -2,7 +2,7 @@ import { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { findRegulationConflict } from "../../../../schemas/rules/votes/regulation-conflicts.rules.ts";
-import type { Registry } from "../../../ports/registry.ts";
+import type { Registry } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";

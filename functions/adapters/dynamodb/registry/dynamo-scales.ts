@@ -1,7 +1,7 @@
 import { ScoringScale } from "../../../../schemas/nominations/scale.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { IllegalMove, StaleWrite } from "../../../platform/pure/errors.ts";
-import type { Registry } from "../../../ports/registry.ts";
+import type { Registry } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";

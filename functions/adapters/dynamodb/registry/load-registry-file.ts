@@ -23,7 +23,7 @@ import { isDecidingRole } from "../../../../schemas/rules/registry/seat-log.rule
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
-import type { RegistryImporter } from "../../../ports/registry.ts";
+import type { RegistryImporter } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
 import { signLoadedAwards } from "../awards/dynamo-imported-awards.ts";

@@ -6,7 +6,7 @@ import {
   normaliseRegistrationNumber,
   normaliseUnitName,
 } from "../../../../schemas/values/normalise-text.ts";
-import type { Registry } from "../../../ports/registry.ts";
+import type { Registry } from "../../../ports/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";

@@ -1,5 +1,5 @@
 import { SeatEvent, SeatProposal } from "../../../../schemas/registry/seat-change.ts";
-import type { SeatChangeStore } from "../../../ports/seat-changes.ts";
+import type { SeatChangeStore } from "../../../ports/registry/seat-changes.ts";
 import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { indexPartitions } from "../index-partitions.ts";

@@ -21,7 +21,7 @@ import {
   seatsInLog,
   serialiseSeats,
 } from "../../../../schemas/rules/registry/seat-log.rules.ts";
-import type { Precondition } from "../../../ports/seat-log.ts";
+import type { Precondition } from "../../../ports/registry/seat-log.ts";
 import { buildChainHeadWrite } from "../nominations/dynamo-pending-heads.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildRoleQuery, SeatListRow } from "../registry/registry-writes.ts";

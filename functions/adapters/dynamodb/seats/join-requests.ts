@@ -1,5 +1,5 @@
 import { Organisation } from "../../../../schemas/registry/registry.ts";
-import type { Registry } from "../../../ports/registry.ts";
+import type { Registry } from "../../../ports/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildOrganisationIndexKeys } from "../registry/registry-writes.ts";

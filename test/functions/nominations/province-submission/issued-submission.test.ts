@@ -4,7 +4,7 @@ import { dynamoSubmissions } from "../../../../functions/adapters/dynamodb/nomin
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier-view/dossier-parts.page.tsx";
 import { issueSubmission } from "../../../../functions/nominations/province-submission/issue-submission.ts";
-import type { SubmissionStore } from "../../../../functions/ports/submissions.ts";
+import type { SubmissionStore } from "../../../../functions/ports/nominations/submissions.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aPageRequest } from "../../../support/a-request.ts";

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { reviewPeopleList } from "../../../../functions/nominations/review/review-list.ts";
+import { reviewPeopleList } from "../../../../functions/nominations/review/list/review-list.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";

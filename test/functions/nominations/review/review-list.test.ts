@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openReviewedFile } from "../../../../functions/nominations/review/open-reviewed-file.ts";
+import { openReviewedFile } from "../../../../functions/nominations/review/files/open-reviewed-file.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { reviewPeopleList } from "../../../../functions/nominations/review/review-list.ts";
+import { reviewPeopleList } from "../../../../functions/nominations/review/list/review-list.ts";
 import { buildReviewPath } from "../../../../functions/nominations/waiting/waiting.rules.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";

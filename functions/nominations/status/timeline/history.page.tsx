@@ -1,9 +1,9 @@
-import { Fold } from "../../platform/components/fold.tsx";
-import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
-import { nominationMessages } from "../dossier/nomination.messages.ts";
-import type { NominationView } from "./status.rules.ts";
+import { Fold } from "../../../platform/components/fold.tsx";
+import { Timeline, type TimelineItem } from "../../../platform/components/timeline.tsx";
+import { nominationMessages } from "../../dossier/nomination.messages.ts";
+import type { NominationView } from "../status.rules.ts";
 import { buildMailEntries, type NominationTimelineEntry } from "./timeline.rules.ts";
-import { traceMessages } from "./trace.messages.ts";
+import { traceMessages } from "../trace/trace.messages.ts";
 
 const shownDraftEntries = 4;
 

@@ -1,22 +1,22 @@
-import type { StageName } from "../../schemas/catalogue/stages.ts";
-import type { Decision } from "../../schemas/decision.ts";
-import type { DossierFile, DossierVersion } from "../../schemas/files/dossier.ts";
-import type { NewEvent, NominationEvent } from "../../schemas/nominations/event.ts";
-import type { Mail } from "../../schemas/messaging/mail.ts";
+import type { StageName } from "../../../schemas/catalogue/stages.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import type { DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { NewEvent, NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type {
   NominationSummary,
   ListedNomination,
   Nomination,
   ReportedNomination,
-} from "../../schemas/nominations/nomination.ts";
-import type { Objection } from "../../schemas/nominations/objection.ts";
-import type { ListedPerson, PeopleList } from "../../schemas/nominations/people-list.ts";
-import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
-import type { Seat } from "../../schemas/registry/registry.ts";
-import type { StageRecord } from "../../schemas/nominations/stage.ts";
-import type { QueuedReview } from "../../schemas/work/queued-review.ts";
-import type { PublishedNomination } from "../../schemas/nominations/published-nomination.ts";
-import type { Page, BatchPosition } from "./paging.ts";
+} from "../../../schemas/nominations/nomination.ts";
+import type { Objection } from "../../../schemas/nominations/objection.ts";
+import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
+import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { QueuedReview } from "../../../schemas/work/queued-review.ts";
+import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
+import type { Page, BatchPosition } from "../paging.ts";
 
 /** A nomination update and everything that is written with it in one transaction. */
 export type NominationChange = {

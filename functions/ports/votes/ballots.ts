@@ -6,16 +6,16 @@ import type {
   SignedBallot,
   Succession,
   VoterMarker,
-} from "../../schemas/ballots/ballot-box.ts";
-import type { Mail } from "../../schemas/messaging/mail.ts";
-import type { Id, Instant } from "../../schemas/primitives.ts";
-import type { Ballot } from "../../schemas/ballots/ballot.ts";
-import type { RoundKey } from "../../schemas/ballots/round-key.ts";
+} from "../../../schemas/ballots/ballot-box.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
+import type { Ballot } from "../../../schemas/ballots/ballot.ts";
+import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
 import type {
   AgreedBallot,
   OpinionTranscription,
   WrittenOpinion,
-} from "../../schemas/ballots/written-opinion.ts";
+} from "../../../schemas/ballots/written-opinion.ts";
 
 export type CastOutcome =
   | { readonly outcome: "cast"; readonly cast: number; readonly members: number }

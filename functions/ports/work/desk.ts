@@ -1,12 +1,12 @@
-import type { Id, Instant } from "../../schemas/primitives.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type {
   MissedDrafts,
   Stall,
   WaitingCount,
   WaitingTotals,
-} from "../../schemas/nominations/stage.ts";
-import type { Page } from "./paging.ts";
-import type { Escalation } from "../../schemas/work/escalation.ts";
+} from "../../../schemas/nominations/stage.ts";
+import type { Page } from "../paging.ts";
+import type { Escalation } from "../../../schemas/work/escalation.ts";
 
 /**
  * Stores which open nominations are stalled, and why. The sweep precomputes this so that pages read

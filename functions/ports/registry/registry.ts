@@ -1,6 +1,6 @@
-import type { Mail } from "../../schemas/messaging/mail.ts";
-import type { LocalDate } from "../../schemas/primitives.ts";
-import type { RegistryFile } from "../../schemas/registry/registry-file.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import type {
   Campaign,
   Cluster,
@@ -12,14 +12,14 @@ import type {
   Season,
   Seat,
   UnitName,
-} from "../../schemas/registry/registry.ts";
-import type { ScoringScale } from "../../schemas/nominations/scale.ts";
-import type { NewSeatEvent, SeatProposal } from "../../schemas/registry/seat-change.ts";
-import type { VoteRegulation } from "../../schemas/votes/vote-regulation.ts";
-import type { Page } from "./paging.ts";
+} from "../../../schemas/registry/registry.ts";
+import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
+import type { NewSeatEvent, SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
+import type { Page } from "../paging.ts";
 import type { PledgeStore } from "./pledges.ts";
 import type { Precondition, SeatChangeContext } from "./seat-log.ts";
-import type { LegalChange } from "../../schemas/law/legal-register.ts";
+import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 
 /** A person together with the seat that they hold. */
 export type SeatHolder = { readonly person: Person; readonly role: PersonRole };

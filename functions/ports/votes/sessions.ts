@@ -1,9 +1,9 @@
-import type { DossierFile } from "../../schemas/files/dossier.ts";
-import type { Nomination } from "../../schemas/nominations/nomination.ts";
-import type { Id } from "../../schemas/primitives.ts";
-import type { BlocMeeting } from "../../schemas/votes/bloc-meeting.ts";
-import type { Session, SessionSummary } from "../../schemas/votes/session.ts";
-import type { Page } from "./paging.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
+import type { Page } from "../paging.ts";
 
 /**
  * The state that a new session is based on, as it was read. Used as an optimistic lock when opening

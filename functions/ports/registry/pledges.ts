@@ -3,10 +3,10 @@ import type {
   Pledge,
   PledgeSum,
   CampaignYearKey,
-} from "../../schemas/registry/pledge.ts";
-import type { Campaign } from "../../schemas/registry/registry.ts";
-import type { NewSeatEvent } from "../../schemas/registry/seat-change.ts";
-import type { Page } from "./paging.ts";
+} from "../../../schemas/registry/pledge.ts";
+import type { Campaign } from "../../../schemas/registry/registry.ts";
+import type { NewSeatEvent } from "../../../schemas/registry/seat-change.ts";
+import type { Page } from "../paging.ts";
 
 /** Stores campaign years and the pledges with which units register for them. */
 export type PledgeStore = {

@@ -1,11 +1,11 @@
-import type { PageRequest } from "../../platform/page.ts";
-import { NotFound } from "../../platform/pure/errors.ts";
-import type { Reply } from "../../platform/reply.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveReviewerLink } from "../routing/resolve-review-link.ts";
-import { loadListForReviewer } from "./load-list-for-reviewer.ts";
-import type { FileOpener } from "../../platform/http/file-reply.ts";
+import type { PageRequest } from "../../../platform/page.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import type { Reply } from "../../../platform/reply.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import { resolveReviewerLink } from "../../routing/resolve-review-link.ts";
+import { loadListForReviewer } from "../list/load-list-for-reviewer.ts";
+import type { FileOpener } from "../../../platform/http/file-reply.ts";
 
 /**
  * The path segment that replaces a dossier version in the URL of a people list's shared document.

@@ -1,12 +1,12 @@
-import type { Link } from "../../../schemas/auth/link.ts";
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { PeopleList } from "../../../schemas/nominations/people-list.ts";
-import { Id } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry/registry.ts";
-import { NotFound } from "../../platform/pure/errors.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { nominationIdForRow } from "../dossier/people-list.rules.ts";
-import { loadReviewingSeats } from "../waiting/pending-work.ts";
+import type { Link } from "../../../../schemas/auth/link.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { PeopleList } from "../../../../schemas/nominations/people-list.ts";
+import { Id } from "../../../../schemas/primitives.ts";
+import type { PersonRole } from "../../../../schemas/registry/registry.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { nominationIdForRow } from "../../dossier/people-list.rules.ts";
+import { loadReviewingSeats } from "../../waiting/pending-work.ts";
 
 type ListForReviewer = {
   readonly list: PeopleList;

@@ -1,16 +1,16 @@
-import type { Link } from "../../schemas/auth/link.ts";
-import type { ListedNomination, Nomination } from "../../schemas/nominations/nomination.ts";
-import type { Objection } from "../../schemas/nominations/objection.ts";
-import type { Id, Instant } from "../../schemas/primitives.ts";
-import type { Seat } from "../../schemas/registry/registry.ts";
-import type { AwaitedAnswer } from "../../schemas/submissions/submission-answer.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Objection } from "../../../schemas/nominations/objection.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
+import type { AwaitedAnswer } from "../../../schemas/submissions/submission-answer.ts";
 import type { StallStore } from "./desk.ts";
-import type { EarlierAwardStore } from "./earlier-awards.ts";
-import type { SeatChangeStore } from "./seat-changes.ts";
-import type { SessionHead } from "../../schemas/work/work-records.ts";
-import type { EarlierAward } from "../../schemas/earlier-awards/earlier-award.ts";
-import type { CampaignYear } from "../../schemas/registry/pledge.ts";
-import type { SilentVote } from "../../schemas/runtime/operation.ts";
+import type { EarlierAwardStore } from "../registry/earlier-awards.ts";
+import type { SeatChangeStore } from "../registry/seat-changes.ts";
+import type { SessionHead } from "../../../schemas/work/work-records.ts";
+import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
+import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
+import type { SilentVote } from "../../../schemas/runtime/operation.ts";
 
 /** The reads, across subjects, from which a person's list of tasks is built. */
 export type TaskSources = {

@@ -1,13 +1,13 @@
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
-import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
-import type { Deps } from "../../ports/deps.ts";
-import type { NominationStatus } from "./status.rules.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Viewer } from "../../../platform/pure/page-context.ts";
+import { findDeskSeat, findViewerSeat } from "../../../platform/pure/permissions.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import type { NominationStatus } from "../status.rules.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
-import { listHelpActions } from "../../work/stalls/help.rules.ts";
-import { findQueueHead, loadWaits, type WaitDeps } from "../../work/stalls/load-waits.ts";
-import { detectStall, findCurrentStall } from "../../work/stalls/stall.rules.ts";
+import { listHelpActions } from "../../../work/stalls/help.rules.ts";
+import { findQueueHead, loadWaits, type WaitDeps } from "../../../work/stalls/load-waits.ts";
+import { detectStall, findCurrentStall } from "../../../work/stalls/stall.rules.ts";
 
 /**
  * Works out where a nomination waits and why, from its records as they are now. Its reads run

@@ -1,25 +1,25 @@
-import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { isSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
-import { isStage, getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { NominationEvent } from "../../../schemas/nominations/event.ts";
-import { FreezeKind, FreezeOutcome } from "../../../schemas/nominations/freeze.ts";
-import type { MailRecord } from "../../../schemas/messaging/mail.ts";
-import type { Instant, Language } from "../../../schemas/primitives.ts";
-import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
-import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { parseOfficeVerdict } from "../consultation/offices.rules.ts";
-import { officeMessages } from "../consultation/offices.messages.ts";
-import { freezeMessages } from "../eligibility/freeze.messages.ts";
-import { writingMessages } from "../report-content/writing.messages.ts";
-import { describeFileRefusal } from "../files/refusals.messages.ts";
+import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
+import { isSlot, slots } from "../../../../schemas/catalogue/documents/slots.ts";
+import { isStage, getStageRule } from "../../../../schemas/catalogue/stages.ts";
+import type { NominationEvent } from "../../../../schemas/nominations/event.ts";
+import { FreezeKind, FreezeOutcome } from "../../../../schemas/nominations/freeze.ts";
+import type { MailRecord } from "../../../../schemas/messaging/mail.ts";
+import type { Instant, Language } from "../../../../schemas/primitives.ts";
+import { FactName } from "../../../../schemas/nominations/assisted-writing.ts";
+import { getStageTitles } from "../../../../schemas/rules/provincial.rules.ts";
+import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { parseOfficeVerdict } from "../../consultation/offices.rules.ts";
+import { officeMessages } from "../../consultation/offices.messages.ts";
+import { freezeMessages } from "../../eligibility/freeze.messages.ts";
+import { writingMessages } from "../../report-content/writing.messages.ts";
+import { describeFileRefusal } from "../../files/refusals.messages.ts";
 import { timelineMessages } from "./timeline.messages.ts";
-import { SubmissionKind } from "../../../schemas/submissions/submission-reference.ts";
+import { SubmissionKind } from "../../../../schemas/submissions/submission-reference.ts";
 import {
   formatSubmissionName,
   submissionFactMessages,
-} from "../dossier/submission-facts.messages.ts";
-import { revealsBallots } from "../evidence/stage-results.rules.ts";
+} from "../../dossier/submission-facts.messages.ts";
+import { revealsBallots } from "../../evidence/stage-results.rules.ts";
 
 export type NominationTimelineEntry = {
   readonly at: Instant;

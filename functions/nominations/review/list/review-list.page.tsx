@@ -1,29 +1,29 @@
-import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
-import { CheckboxGroup } from "../../platform/components/forms/choices.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { Notice } from "../../platform/components/notice.tsx";
-import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { Beside } from "../../platform/components/documents/viewer.tsx";
-import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { StateOf } from "../../platform/forms/form.rules.ts";
-import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { getAward } from "../../../../schemas/catalogue/awards.ts";
+import { getStageRule } from "../../../../schemas/catalogue/stages.ts";
+import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
+import { CheckboxGroup } from "../../../platform/components/forms/choices.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { SummaryList } from "../../../platform/components/summary-list.tsx";
+import { Beside } from "../../../platform/components/documents/viewer.tsx";
+import { Form, FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { toLocalDate, formatLongDate } from "../../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../../platform/pure/page-context.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
-import type { ListReviewContent } from "./review-content.rules.ts";
-import { nextStageTitle } from "./review.rules.ts";
-import { reviewMessages } from "../dossier-view/review.messages.ts";
-import { pendingDueDate, pendingReviewsUrl, buildReviewPath } from "../waiting/waiting.rules.ts";
-import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
+import type { ListReviewContent } from "../review-content.rules.ts";
+import { nextStageTitle } from "../review.rules.ts";
+import { reviewMessages } from "../../dossier-view/review.messages.ts";
+import { pendingDueDate, pendingReviewsUrl, buildReviewPath } from "../../waiting/waiting.rules.ts";
+import { pendingReviewMessages } from "../../waiting/waiting.messages.ts";
 import {
   MissingSubmissionNotice,
   AnswerRecordedNotice,
-} from "../dossier-view/dossier-parts.page.tsx";
-import { DocumentFolds, SubmissionFold } from "../dossier-view/dossier-reading.page.tsx";
-import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
-import type { listReviewForm } from "./review-form.rules.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+} from "../../dossier-view/dossier-parts.page.tsx";
+import { DocumentFolds, SubmissionFold } from "../../dossier-view/dossier-reading.page.tsx";
+import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
+import type { listReviewForm } from "../review-form.rules.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;

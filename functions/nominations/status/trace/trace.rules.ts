@@ -1,15 +1,15 @@
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant, Language } from "../../../schemas/primitives.ts";
-import type { SessionSummary } from "../../../schemas/votes/session.ts";
-import type { Stall } from "../../../schemas/nominations/stage.ts";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { getStageRule } from "../../../../schemas/catalogue/stages.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Instant, Language } from "../../../../schemas/primitives.ts";
+import type { SessionSummary } from "../../../../schemas/votes/session.ts";
+import type { Stall } from "../../../../schemas/nominations/stage.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
+import { isFrozen } from "../../eligibility/freeze.rules.ts";
 import { traceMessages } from "./trace.messages.ts";
-import type { Blocker, Deadline } from "../../../schemas/work/obligation.ts";
-import type { Work } from "../../work/kinds.rules.ts";
-import type { HelpAction } from "../../work/stalls/help.rules.ts";
-import { stallMessages } from "../../work/stalls/stalls.messages.ts";
+import type { Blocker, Deadline } from "../../../../schemas/work/obligation.ts";
+import type { Work } from "../../../work/kinds.rules.ts";
+import type { HelpAction } from "../../../work/stalls/help.rules.ts";
+import { stallMessages } from "../../../work/stalls/stalls.messages.ts";
 
 /** A person who holds a nomination. The contact details are set only for an entitled viewer. */
 export type HolderContact = {

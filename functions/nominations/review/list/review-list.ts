@@ -1,26 +1,26 @@
-import type { Link } from "../../../schemas/auth/link.ts";
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import * as providers from "../../adapters/providers.ts";
-import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
-import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type PageRequest } from "../../platform/page.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
-import { compareNominees } from "../../../schemas/values/name-order.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveReviewerLink, bindLinkToNomination } from "../routing/resolve-review-link.ts";
-import { submittedListId, sharedDocumentSlots } from "../dossier/people-list.rules.ts";
-import { loadRecusalCheck } from "../routing/recusals.ts";
-import { pendingReviewsUrl, parseReviewPath } from "../waiting/waiting.rules.ts";
+import type { Link } from "../../../../schemas/auth/link.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { htmlReplyWithFrames } from "../../../platform/http/framing.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type PageRequest } from "../../../platform/page.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { compareNominees } from "../../../../schemas/values/name-order.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import { resolveReviewerLink, bindLinkToNomination } from "../../routing/resolve-review-link.ts";
+import { submittedListId, sharedDocumentSlots } from "../../dossier/people-list.rules.ts";
+import { loadRecusalCheck } from "../../routing/recusals.ts";
+import { pendingReviewsUrl, parseReviewPath } from "../../waiting/waiting.rules.ts";
 import { isHeldBy, loadListForReviewer } from "./load-list-for-reviewer.ts";
-import type { ReviewContext } from "./load-review.ts";
-import { recordReview } from "./record-review.ts";
-import { listReviewForm } from "./review-form.rules.ts";
+import type { ReviewContext } from "../load-review.ts";
+import { recordReview } from "../record-review.ts";
+import { listReviewForm } from "../review-form.rules.ts";
 import { ListAnsweredPage, ReviewListPage } from "./review-list.page.tsx";
-import type { ReviewAnswer } from "./review.rules.ts";
+import type { ReviewAnswer } from "../review.rules.ts";
 
 const dependencies = [
   providers.clock,
