@@ -1,6 +1,6 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
-import type { PageContext } from "../platform/pure/page-context.ts";
+import { type PageContext, minimalPageContext } from "../platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "../platform/reply.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { DeadLinkReason } from "./resolve-link.ts";
@@ -14,11 +14,21 @@ export async function showDeadLink(
   pageContext: PageContext,
   reason: DeadLinkReason,
 ): Promise<Reply> {
-  return htmlReply(
-    LinkProblemPage({ pageContext, why: reason, contact: await loadDeskContact(deps) }),
+  return deadLinkReply(pageContext, reason, await loadDeskContact(deps));
+}
+
+/** Without a contact, the page names the desk's department. It repeats neither the link nor its token. */
+export const deadLinkReply = (
+  { language, helpLine, postedForm }: PageContext,
+  why: DeadLinkReason,
+  contact?: Contact,
+): Promise<Reply> =>
+  htmlReply(
+    minimalPageContext(language, helpLine),
+    LinkProblemPage,
+    { why, contact, postedForm },
     410,
   );
-}
 
 /** A person whom the link's recipient can contact for help. */
 type Contact = { readonly name: string; readonly organisation: string };

@@ -2,15 +2,16 @@ import { routes } from "../../schemas/routes/routes.ts";
 import { ButtonLink } from "../platform/components/forms/button.tsx";
 import { HelpLine } from "../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
-import type { PageContext } from "../platform/pure/page-context.ts";
+
 import { linkProblemMessages } from "./link-problem.messages.ts";
 import { TypedTexts } from "../platform/components/forms/kept-input.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: Pick<PageContext, "language" | "helpLine" | "postedForm">;
   readonly why: keyof (typeof linkProblemMessages)["vi"]["reasons"];
   /** Whom to contact. If undefined, the page names the appraisal desk's department. */
   readonly contact: { readonly name: string; readonly organisation: string } | undefined;
+  readonly postedForm?: URLSearchParams | undefined;
 };
 
 /** The task may still be open, and the newer email may be lost. */
@@ -20,18 +21,12 @@ const replaceableReasons: readonly Props["why"][] = ["expired", "resent", "new-v
  * Explains why an emailed link no longer works, that recorded data is unchanged, and whom to
  * contact.
  */
-export const LinkProblemPage = ({
-  pageContext: { language, helpLine, postedForm },
-  why,
-  contact,
-}: Props) => {
+export const LinkProblemPage = ({ why, contact, postedForm }: Props) => {
+  const { language, helpLine } = usePageContext();
   const messages = linkProblemMessages[language];
   const { title, next } = messages.reasons[why];
   return (
-    <Layout
-      pageContext={{ language, path: "/", csrfToken: "", mock: false, helpLine }}
-      title={title}
-    >
+    <Layout title={title}>
       <PageHead title={title} lead={next} />
       {replaceableReasons.includes(why) && (
         <p>

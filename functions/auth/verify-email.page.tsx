@@ -1,12 +1,11 @@
 import { Button } from "../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
-import type { PageContext } from "../platform/pure/page-context.ts";
+import { usePageContext } from "../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../platform/forms/form.page.tsx";
 import { codeForm } from "./code-form.rules.ts";
 import { verifyEmailMessages } from "./verify-email.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   /** Path of the original form, and the path that the code is posted to. */
   readonly paths: { readonly form: string; readonly code: string };
   /** The original form's input; empty if the user arrived by the emailed link. */
@@ -16,14 +15,14 @@ type Props = {
 };
 
 /** Renders the form for an email verification code, carrying the original form's input along. */
-export const VerifyEmailPage = ({ pageContext, paths, formInput, code = "", refused }: Props) => {
-  const { language } = pageContext;
+export const VerifyEmailPage = ({ paths, formInput, code = "", refused }: Props) => {
+  const { language } = usePageContext();
   const messages = verifyEmailMessages[language];
   const form = codeForm(language, messages, code, refused && messages.errors[refused]);
   const { email = "" } = formInput;
   const lead = email === "" ? messages.linkLead : messages.codeLead(email);
   return (
-    <Layout pageContext={pageContext} title={messages.codeTitle}>
+    <Layout title={messages.codeTitle}>
       <FormProblems form={form} />
       <PageHead title={messages.codeTitle} lead={lead} />
       <form method="post" action={paths.code} data-draft-of={paths.form}>

@@ -1,4 +1,3 @@
-import type { Language } from "../../schemas/primitives.ts";
 import { routes } from "../../schemas/routes/routes.ts";
 import { ButtonLink } from "./components/forms/button.tsx";
 import { HelpLine } from "./components/help-line.tsx";
@@ -6,6 +5,7 @@ import { Layout, PageHead } from "./components/layout.tsx";
 import { problemMessages } from "./messages/problems.messages.ts";
 import { ResendForm, TypedTexts } from "./components/forms/kept-input.tsx";
 import type { KeptInput } from "./forms/kept-input.rules.ts";
+import { usePageContext } from "./components/use-page-context.ts";
 
 /** The kind of failure that an error page reports. */
 export type Problem =
@@ -19,9 +19,8 @@ export type Problem =
   | "unexpected";
 
 type Props = {
-  readonly language: Language;
   readonly problem: Problem;
-  readonly helpLine?: string | undefined;
+
   /** The submission that failed. */
   readonly input?: KeptInput | undefined;
 };
@@ -30,14 +29,12 @@ type Props = {
  * The error page: what happened, what was saved, what to do next and whom to contact. It shows no
  * stored data. A submission is shown back, and can be sent again after a failure on our side.
  */
-export const ProblemPage = ({ language, problem, helpLine, input }: Props) => {
+export const ProblemPage = ({ problem, input }: Props) => {
+  const { language, helpLine } = usePageContext();
   const messages = problemMessages[language];
   const { title, kept, next } = messages.problems[problem];
   return (
-    <Layout
-      pageContext={{ language, path: "/", csrfToken: "", mock: false, helpLine }}
-      title={title}
-    >
+    <Layout title={title}>
       <PageHead title={title} lead={kept} />
       <p>{next}</p>
       {input && (problem === "unavailable" || problem === "unexpected") && (

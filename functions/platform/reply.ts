@@ -1,5 +1,8 @@
+import { createElement } from "hono/jsx";
 import type { Language } from "../../schemas/primitives.ts";
+import { PageContextProvider } from "./components/use-page-context.ts";
 import { contentDisposition } from "./pure/content-disposition.ts";
+import type { PageContext } from "./pure/page-context.ts";
 
 /** A cookie to set. `maxAge` is in seconds, and 0 deletes the cookie. */
 export type SetCookie = {
@@ -22,14 +25,26 @@ export type Markup =
   | Promise<{ readonly toString: () => string }>;
 
 /**
- * Renders a page as an HTML response. Use status 422 for a form with validation errors and 409 for
- * a conflict.
+ * Renders a page as an HTML response. The page and its components read `pageContext` through
+ * `usePageContext`. Use status 422 for a form with validation errors and 409 for a conflict.
+ *
+ * @example
+ * return htmlReply(pageContext, VisitPage, { visit });
  */
-export const htmlReply = async (markup: Markup, status = 200): Promise<Reply> => ({
-  status,
-  headers: { "content-type": "text/html; charset=utf-8" },
-  body: `<!doctype html>${(await markup).toString()}`,
-});
+export async function htmlReply<Props>(
+  pageContext: PageContext,
+  Page: (props: Props) => Markup,
+  props: NoInfer<Props>,
+  status = 200,
+): Promise<Reply> {
+  const content = createElement(() => Page(props), null);
+  const document = createElement(PageContextProvider, { value: pageContext }, content);
+  return {
+    status,
+    headers: { "content-type": "text/html; charset=utf-8" },
+    body: `<!doctype html>${await document.toString()}`,
+  };
+}
 
 /** Builds a 303 redirect, the response to every successful POST. */
 export const seeOther = (location: string, cookies: readonly SetCookie[] = []): Reply => ({

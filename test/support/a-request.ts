@@ -1,9 +1,11 @@
+import { raw } from "hono/html";
 import type { AuthorisedRequest, PageRequest } from "../../functions/platform/page.ts";
 import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "../../functions/platform/pure/permissions.ts";
 import type { ParsedRequest } from "../../functions/platform/request.ts";
 import type { LinkPurpose } from "../../schemas/auth/link.ts";
 import type { RoleName } from "../../schemas/registry/registry.ts";
+import { htmlReply, type Reply } from "../../functions/platform/reply.ts";
 
 /** Builds a parsed request, by default a GET of the home page. */
 export const aRequest = (overrides: Partial<ParsedRequest> = {}): ParsedRequest => ({
@@ -95,3 +97,7 @@ export const aReviewRequest = (
 
 /** Builds a request through a seat proposal link: a GET, or a POST if `fields` are given. */
 export const aSeatRequest = linkRequestBuilder("seat");
+
+/** Builds the reply of a page that consists of `html`. */
+export const anHtmlReply = (html: string, status?: number): Promise<Reply> =>
+  htmlReply(aPageRequest().pageContext, () => raw(html), {}, status);

@@ -1,9 +1,10 @@
-import type { Child } from "hono/jsx";
+import { type Child, createElement } from "hono/jsx";
 import { PageContextProvider } from "../../functions/platform/components/use-page-context.ts";
 import type { PageContext } from "../../functions/platform/pure/page-context.ts";
 import { aPageRequest } from "./a-request.ts";
+import type { Markup } from "../../functions/platform/reply.ts";
 
-/** Renders a component with the context that `Layout` would give it. */
+/** Renders a component with the context that `htmlReply` would give it. */
 export const renderComponent = (markup: Child, overrides: Partial<PageContext> = {}): string => {
   const page: { toString: () => string } = (
     <PageContextProvider value={{ ...aPageRequest().pageContext, ...overrides }}>
@@ -12,3 +13,15 @@ export const renderComponent = (markup: Child, overrides: Partial<PageContext> =
   );
   return page.toString();
 };
+
+/** Like `renderComponent`, for a test file without JSX. */
+export function renderPage<Props>(
+  Page: (props: Props) => Markup,
+  props: NoInfer<Props>,
+  overrides: Partial<PageContext> = {},
+): string {
+  return renderComponent(
+    createElement(() => Page(props), null),
+    overrides,
+  );
+}

@@ -9,7 +9,6 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
 import { hooksMessages } from "./hooks.messages.ts";
@@ -26,7 +25,6 @@ export const hookForm = (language: Language) => {
 export type HookNotice = keyof (typeof hooksMessages)["vi"]["said"];
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly hooks: readonly Webhook[];
   readonly notice?: HookNotice | undefined;
   /** Why the test delivery failed. */
@@ -35,11 +33,11 @@ type Props = {
 };
 
 /** Renders the registered webhooks with their delivery status, and a form to add one. */
-export const HooksPage = ({ pageContext, hooks, notice, failureReason = "", form }: Props) => {
-  const { language } = pageContext;
+export const HooksPage = ({ hooks, notice, failureReason = "", form }: Props) => {
+  const { language } = usePageContext();
   const messages = hooksMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       {notice && (
         <Notice
@@ -75,12 +73,12 @@ export const HooksPage = ({ pageContext, hooks, notice, failureReason = "", form
 };
 
 const HookDetails = ({ hook }: { readonly hook: Webhook }) => {
-  const pageContext = usePageContext();
-  const messages = hooksMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = hooksMessages[language];
   return (
     <section aria-labelledby={hook.id}>
       <h3 id={hook.id}>{hook.url}</h3>
-      <p>{formatDeliveryStatus(hook, pageContext.language)}</p>
+      <p>{formatDeliveryStatus(hook, language)}</p>
       <p class="hint">{messages.added(hook.by.name, formatShortDate(toLocalDate(hook.since)))}</p>
       <details>
         <summary>{messages.secret}</summary>
@@ -109,13 +107,13 @@ type HookActionFormProps = {
 };
 
 const HookActionForm = ({ hook, kind, act }: HookActionFormProps) => {
-  const pageContext = usePageContext();
+  const { language } = usePageContext();
   return (
     <form method="post" action={routes.registryHooks()} class="acts">
       <CsrfField />
       <input type="hidden" name="hook" value={hook.id} />
       <Button kind={kind} name="act" value={act}>
-        {hooksMessages[pageContext.language][act]}
+        {hooksMessages[language][act]}
         <span class="hidden"> – {hook.url}</span>
       </Button>
     </form>

@@ -39,7 +39,7 @@ export async function manageHooks(deps: ManageHooksDeps, request: SignedInReques
   const failureReason = query.get("why") ?? "";
   return serveForm(request, {
     form: hookForm(pageContext.language),
-    render: (state) => HooksPage({ pageContext, hooks, notice, failureReason, form: state }),
+    render: (state) => HooksPage({ hooks, notice, failureReason, form: state }),
     save: async (values) => {
       const url = parseHookUrl(values.url, deps.publicUrl);
       const outcome = url === undefined ? "address" : await addHook(deps, viewer, url);

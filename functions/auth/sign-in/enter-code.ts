@@ -28,25 +28,30 @@ export async function enterCode(
     method === "GET" ? sanitiseLinkCode(query.get("code")) : (form.get("code") ?? "");
   const kept = readCarriedInput(request);
   // The emailed link was opened in another tab.
-  if (kept && pageContext.viewer) return htmlReply(ResendPage({ pageContext, kept }));
+  if (kept && pageContext.viewer) return htmlReply(pageContext, ResendPage, { kept });
   const pageProps = {
     kept,
-    pageContext,
     isKnownBrowser: browser !== undefined,
     formInput,
     email: form.get("email") ?? "",
     returnTo: sameSitePath(form.get("to")),
   };
   if (method === "GET") {
-    const reply = await htmlReply(EnterCodePage(pageProps));
+    const reply = await htmlReply(pageContext, EnterCodePage, pageProps);
     // No browser requested such a link. The cookie lets the one that uses it repeat it.
     return isLongSecret(formInput) ? withBrowserCookie(request, deps.random, reply) : reply;
   }
   const consent = readConsent(form);
-  if (consent === "missing") return htmlReply(EnterCodePage({ ...pageProps, consent }), 422);
+  if (consent === "missing")
+    return htmlReply(pageContext, EnterCodePage, { ...pageProps, consent }, 422);
 
   const refuse = async (refused: "code" | "elsewhere" | "tooOften") =>
-    htmlReply(EnterCodePage({ ...pageProps, refused }), refused === "tooOften" ? 429 : 422);
+    htmlReply(
+      pageContext,
+      EnterCodePage,
+      { ...pageProps, refused },
+      refused === "tooOften" ? 429 : 422,
+    );
   const parsed = parseCode(formInput, browser);
   if ("refused" in parsed) return refuse(parsed.refused);
   const rateLimitKey = `codes typed by ${browser ?? ""}`;
@@ -65,7 +70,7 @@ export async function enterCode(
   const { cookies: sessionCookies = [] } = redirect;
   const signedIn = { ...pageContext, csrfToken: createCsrfToken(sessionCookies[0]?.value ?? "") };
   return {
-    ...(await htmlReply(ResendPage({ pageContext: signedIn, kept }))),
+    ...(await htmlReply(signedIn, ResendPage, { kept })),
     cookies: sessionCookies,
   };
 }

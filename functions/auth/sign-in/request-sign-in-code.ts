@@ -49,16 +49,18 @@ export async function requestSignInCode(deps: SignInDeps, request: PageRequest):
   const returnTo = sameSitePath((method === "GET" ? query : form).get("to"));
   if (method === "GET") {
     if (pageContext.viewer) return seeOther(returnTo);
-    const reply = await htmlReply(RequestCodePage({ pageContext, returnTo }));
+    const reply = await htmlReply(pageContext, RequestCodePage, { returnTo });
     return withBrowserCookie({ cookies }, deps.random, reply);
   }
   const kept = readCarriedInput(request);
-  if (kept && pageContext.viewer) return htmlReply(ResendPage({ pageContext, kept }));
+  if (kept && pageContext.viewer) return htmlReply(pageContext, ResendPage, { kept });
   const messages = signInMessages[pageContext.language].errors;
   const posted = signInForm(pageContext.language, messages.address).parse(form);
   const refuse = (status: number, email?: string) =>
     htmlReply(
-      RequestCodePage({ pageContext, returnTo, kept, form: withErrors(posted, { email }) }),
+      pageContext,
+      RequestCodePage,
+      { returnTo, kept, form: withErrors(posted, { email }) },
       status,
     );
   if (!posted.values) return refuse(422);
@@ -77,14 +79,9 @@ export async function requestSignInCode(deps: SignInDeps, request: PageRequest):
   if (!sent && !isCrowded) return refuse(503, messages.notSent);
   const codePageContext = { ...pageContext, path: routes.signInCode() };
   const reply = await htmlReply(
-    EnterCodePage({
-      pageContext: codePageContext,
-      email,
-      returnTo,
-      kept,
-      isKnownBrowser: true,
-      isCrowded,
-    }),
+    codePageContext,
+    EnterCodePage,
+    { email, returnTo, kept, isKnownBrowser: true, isCrowded },
     isCrowded ? 429 : 200,
   );
   return { ...reply, cookies: [buildBrowserCookie(browser)] };

@@ -45,7 +45,9 @@ export async function signInWithPasskey(
   });
   const refused = method === "POST";
   const reply = await htmlReply(
-    PasskeySignInPage({ pageContext, returnTo, challenge, refused }),
+    pageContext,
+    PasskeySignInPage,
+    { returnTo, challenge, refused },
     refused ? 422 : 200,
   );
   return { ...reply, cookies: [buildBrowserCookie(browser)] };

@@ -8,20 +8,19 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { passkeyFormAttributes } from "../../platform/components/forms/passkey-fields.tsx";
 import { SignInForm } from "../../platform/components/forms/sign-in-form.tsx";
 import type { Consent } from "../../platform/pure/consent.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { homeMessages } from "../../platform/site/home.messages.ts";
 import { passkeyMessages } from "../../platform/messages/passkey.messages.ts";
 import { codeForm } from "../code-form.rules.ts";
 import { isLongSecret } from "./sign-in.rules.ts";
 import { signInMessages } from "./sign-in.messages.ts";
 import { CarriedFields } from "../../platform/components/forms/kept-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formMessages } from "../../platform/forms/form.messages.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { KeptInput } from "../../platform/forms/kept-input.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly returnTo: string;
   /** A submission to offer again after signing in. */
   readonly kept?: KeptInput | undefined;
@@ -29,10 +28,11 @@ type Props = {
 
 type RequestCodeProps = Props & { readonly form?: FormState };
 
-export const RequestCodePage = ({ pageContext, returnTo, kept, form }: RequestCodeProps) => {
-  const messages = signInMessages[pageContext.language];
+export const RequestCodePage = ({ returnTo, kept, form }: RequestCodeProps) => {
+  const { language } = usePageContext();
+  const messages = signInMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       {form && <FormProblems form={form} />}
       <PageHead title={messages.title} />
       <SignInForm returnTo={returnTo} form={form} kept={kept} />
@@ -57,12 +57,12 @@ type CodeProps = Props & {
  * registered.
  */
 export const EnterCodePage = (props: CodeProps) => {
-  const { pageContext, email, isKnownBrowser, formInput = "", refused, consent = "asked" } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { email, isKnownBrowser, formInput = "", refused, consent = "asked" } = props;
   const messages = signInMessages[language];
   const byLink = isLongSecret(formInput) && refused === undefined;
   if (refused === "elsewhere" || (!isKnownBrowser && !byLink && formInput !== "" && !refused)) {
-    return <OtherBrowserPage pageContext={pageContext} code={formInput} />;
+    return <OtherBrowserPage code={formInput} />;
   }
   const message = refused === "tooOften" ? messages.errors.codesTooOften : messages.errors.code;
   const form = codeForm(
@@ -75,7 +75,7 @@ export const EnterCodePage = (props: CodeProps) => {
   const sent = props.isCrowded ? messages.crowded : messages.sent;
   const lead = byLink ? messages.linkLead : email === "" ? messages.codeLead : sent(email);
   return (
-    <Layout pageContext={pageContext} title={byLink ? messages.title : messages.codeTitle}>
+    <Layout title={byLink ? messages.title : messages.codeTitle}>
       <ErrorSummary errors={errors} />
       <PageHead title={byLink ? messages.title : messages.codeTitle} lead={lead} />
       <form method="post" action={routes.signInCode()}>
@@ -106,13 +106,14 @@ const PreservedFields = ({ email, returnTo, kept }: CodeProps) => (
 );
 
 const NoEmailHelp = (props: CodeProps) => {
-  const { pageContext, email } = props;
-  const messages = signInMessages[pageContext.language];
+  const { language, helpLine } = usePageContext();
+  const { email } = props;
+  const messages = signInMessages[language];
   return (
     <section aria-labelledby="no-mail">
       <h2 id="no-mail">{messages.missingTitle}</h2>
       <p>
-        {messages.missing} <HelpLine line={pageContext.helpLine} />
+        {messages.missing} <HelpLine line={helpLine} />
       </p>
       {email !== "" && (
         <form method="post" action={routes.signIn()}>
@@ -126,22 +127,17 @@ const NoEmailHelp = (props: CodeProps) => {
         </a>
       </p>
       <p>
-        <a href={routes.join()}>{homeMessages[pageContext.language].join}</a>
+        <a href={routes.join()}>{homeMessages[language].join}</a>
       </p>
     </section>
   );
 };
 
-const OtherBrowserPage = ({
-  pageContext,
-  code,
-}: {
-  readonly pageContext: PageContext;
-  readonly code: string;
-}) => {
-  const messages = signInMessages[pageContext.language];
+const OtherBrowserPage = ({ code }: { readonly code: string }) => {
+  const { language } = usePageContext();
+  const messages = signInMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.elsewhereTitle}>
+    <Layout title={messages.elsewhereTitle}>
       <PageHead title={messages.elsewhereTitle} lead={messages.elsewhere(code)} />
       <ButtonLink href={routes.signIn()} kind="secondary">
         {messages.here}
@@ -153,11 +149,11 @@ const OtherBrowserPage = ({
 type PasskeyProps = Props & { readonly challenge: string; readonly refused: boolean };
 
 /** Renders the passkey sign-in form. The passkey itself identifies the user. */
-export const PasskeySignInPage = ({ pageContext, returnTo, challenge, refused }: PasskeyProps) => {
-  const { language } = pageContext;
+export const PasskeySignInPage = ({ returnTo, challenge, refused }: PasskeyProps) => {
+  const { language } = usePageContext();
   const messages = signInMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.passkeyTitle} script="passkey">
+    <Layout title={messages.passkeyTitle} script="passkey">
       {refused && (
         <Notice kind="problem" title={messages.passkeyRefused}>
           <p>{messages.passkeyRefusedNext}</p>

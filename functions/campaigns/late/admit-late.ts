@@ -40,8 +40,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest): 
   return serveForm(request, {
     form: lateAdmissionForm(pageContext.language, found),
     defaults: { unit: found.length === 1 ? found[0]?.id : undefined },
-    render: (state) =>
-      LateAdmissionPage({ pageContext, year, search, ...searchResult, form: state }),
+    render: (state) => LateAdmissionPage({ year, search, ...searchResult, form: state }),
     save: async (values) => {
       const { errors } = lateAdmissionMessages[pageContext.language];
       const unit = found.find(({ id }) => id === values.unit);

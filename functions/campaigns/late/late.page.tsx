@@ -6,8 +6,9 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { TextField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { type FormState, defineForm } from "../../platform/forms/form.rules.ts";
 import { lateAdmissionMessages } from "./late.messages.ts";
@@ -32,7 +33,6 @@ export const lateAdmissionForm = (language: Language, found: readonly Organisati
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly year: CampaignYear;
   readonly search: string;
   readonly found: readonly Organisation[];
@@ -45,17 +45,17 @@ type Props = {
  * Renders the unit search and the form that admits a unit after the deadline, with a reason shown
  * to other users.
  */
-export const LateAdmissionPage = ({ pageContext, year, search, found, more, form }: Props) => {
+export const LateAdmissionPage = ({ year, search, found, more, form }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = lateAdmissionMessages[language];
   const back = { href: `${routes.campaigns()}?year=${year.id}`, label: messages.back };
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={year.name} lead={messages.lead(year.year)} />
       <form method="get" action={pagePathname(pageContext)}>
         <TextField
-          language={language}
           name="q"
           label={messages.search}
           hint={messages.searchHint}

@@ -56,7 +56,7 @@ async function serveLaunchForm(
     form: definition,
     stored: openYear && toLaunchForm(openYear),
     defaults: openYear ? undefined : defaultLaunchForm(campaigns, pledge, today),
-    render: (state) => LaunchCampaignPage({ pageContext, form: state }),
+    render: (state) => LaunchCampaignPage({ form: state }),
     save: async (values, posted) => {
       const campaign = resolveCampaign(values, campaigns);
       if (!campaign) return { errors: {} };
@@ -72,7 +72,9 @@ async function serveLaunchForm(
       if (clusters.length === 0) {
         const refused = withErrors(posted, { year: errors["no-clusters"] });
         return htmlReply(
-          LaunchCampaignPage({ pageContext, form: refused, yearWithoutClusters: year.year }),
+          pageContext,
+          LaunchCampaignPage,
+          { form: refused, yearWithoutClusters: year.year },
           422,
         );
       }
@@ -81,7 +83,7 @@ async function serveLaunchForm(
       const existing = years.find((candidate) => candidate.id === id);
       const compared = existing && definition.parse(form, toLaunchForm(existing));
       if (compared?.status === 409)
-        return htmlReply(LaunchCampaignPage({ pageContext, form: compared }), 409);
+        return htmlReply(pageContext, LaunchCampaignPage, { form: compared }, 409);
       // Once registration is open, the pledge text cannot change and the deadline cannot move
       // earlier.
       if (existing && (existing.pledge !== year.pledge || existing.until > year.until))

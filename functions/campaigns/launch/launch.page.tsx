@@ -1,7 +1,8 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import { ChooseCampaign } from "../choose-campaign.page.tsx";
@@ -9,7 +10,6 @@ import { launchMessages } from "./launch.messages.ts";
 import type { launchForm } from "./launch.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly form: StateOf<typeof launchForm>;
   /** The chosen year, if it has no clusters to invite. */
   readonly yearWithoutClusters?: number | undefined;
@@ -19,11 +19,12 @@ type Props = {
  * Renders the form that opens a campaign's registration for a year, with its deadline and pledge
  * text.
  */
-export const LaunchCampaignPage = ({ pageContext, form, yearWithoutClusters }: Props) => {
+export const LaunchCampaignPage = ({ form, yearWithoutClusters }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = launchMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep

@@ -3,14 +3,14 @@ import type { Organisation, Person } from "../../../schemas/registry/registry.ts
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { registerMessages } from "./register.messages.ts";
 import { listTargetRows, type PledgeFields } from "./register.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly year: CampaignYear;
   readonly unit: Organisation;
   readonly person: Person;
@@ -27,7 +27,8 @@ type Props = {
  * sign.
  */
 export const PledgeFormPage = (props: Props) => {
-  const { pageContext, year, unit, person, pledge, form, predefinedCount } = props;
+  const pageContext = usePageContext();
+  const { year, unit, person, pledge, form, predefinedCount } = props;
   const { language } = pageContext;
   const messages = registerMessages[language];
   const title = messages.title(year.year);
@@ -38,7 +39,7 @@ export const PledgeFormPage = (props: Props) => {
     .filter((row) => row >= predefinedCount)
     .flatMap((row) => [`name-${row}`, `figure-${row}`, `unit-${row}`] as const);
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <FormProblems form={form} />
       <PageHead
         title={title}

@@ -4,13 +4,13 @@ import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
 import { registerMessages } from "./register.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly year: CampaignYear;
   readonly unit: Organisation;
   readonly pledge: Pledge | undefined;
@@ -19,13 +19,14 @@ type Props = {
 };
 
 /** Renders a unit's signed pledge, or a notice that registration closed before the unit signed. */
-export const PledgeStatusPage = ({ pageContext, year, unit, pledge, open }: Props) => {
+export const PledgeStatusPage = ({ year, unit, pledge, open }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = registerMessages[language];
   const title = messages.title(year.year);
   const signed = pledge?.signed;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       {signed ? (
         <Notice kind="done" title={messages.doneTitle}>
           <p>{open ? messages.done(formatLongDate(year.until, language)) : messages.final}</p>

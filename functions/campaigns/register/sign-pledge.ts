@@ -58,11 +58,12 @@ export function signPledge(
     const open = registrationState(year, pledge, toLocalDate(clock.now())) !== "over";
     if (!open || (method === "GET" && pledge?.signed && !query.has("edit")))
       return htmlReply(
-        PledgeStatusPage({ pageContext, year, unit, pledge, open }),
+        pageContext,
+        PledgeStatusPage,
+        { year, unit, pledge, open },
         method === "POST" && !pledge?.signed ? 409 : 200,
       );
     const pageProps = {
-      pageContext,
       year,
       unit,
       person,
@@ -70,7 +71,7 @@ export function signPledge(
       predefinedCount: predefined.length,
     };
     const showForm = (state: FormState<PledgeFields>, asksConsent: boolean, status = 200) =>
-      htmlReply(PledgeFormPage({ ...pageProps, form: state, asksConsent }), status);
+      htmlReply(pageContext, PledgeFormPage, { ...pageProps, form: state, asksConsent }, status);
     if (method === "GET")
       return showForm(editPledgeForm(language, predefined, pledge), pledge?.signed !== undefined);
 

@@ -8,7 +8,6 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { lateAdmissionMessages } from "../late/late.messages.ts";
 import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
@@ -25,7 +24,6 @@ export type AllianceRow = {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly today: LocalDate;
   readonly years: readonly CampaignYear[];
   readonly year: CampaignYear | undefined;
@@ -42,7 +40,8 @@ type Props = {
 };
 
 export const RegisteredPage = (props: Props) => {
-  const { pageContext, years, year, view, today, sentCount } = props;
+  const pageContext = usePageContext();
+  const { years, year, view, today, sentCount } = props;
   const { language } = pageContext;
   const messages = registeredMessages[language];
   const launchButton = findDeskSeat(pageContext.viewer) && (
@@ -54,7 +53,7 @@ export const RegisteredPage = (props: Props) => {
   );
   if (!year) {
     return (
-      <Layout pageContext={pageContext} title={messages.none}>
+      <Layout title={messages.none}>
         <PageHead title={messages.none} />
         <Notice kind="info" title={messages.noneYet}>
           <p>{messages.noneNext}</p>
@@ -67,7 +66,7 @@ export const RegisteredPage = (props: Props) => {
   const otherYears = years.filter(({ id }) => id !== year.id);
   const allianceParam = view.alliance ? `&alliance=${view.alliance.id}` : "";
   return (
-    <Layout pageContext={pageContext} title={messages.title(year.year)} width="board">
+    <Layout title={messages.title(year.year)} width="board">
       {sentCount !== undefined && (
         <Notice kind="done" title={messages.invitationsSentTitle(sentCount)}>
           <p>{messages.invitationsSent}</p>
@@ -122,10 +121,10 @@ export const RegisteredPage = (props: Props) => {
 type SectionProps = Omit<Props, "view" | "year"> & { readonly year: CampaignYear };
 
 const AlliancesTable = ({
-  pageContext: { language },
   year,
   rows,
 }: SectionProps & { readonly rows: readonly AllianceRow[] }) => {
+  const { language } = usePageContext();
   const messages = registeredMessages[language];
   return (
     <section aria-labelledby="alliances">
@@ -164,8 +163,8 @@ type UnitsTableProps = SectionProps & {
   readonly next?: string | undefined;
 };
 
-const UnitsTable = ({ pageContext, year, alliance, pledges, next }: UnitsTableProps) => {
-  const { language, viewer } = pageContext;
+const UnitsTable = ({ year, alliance, pledges, next }: UnitsTableProps) => {
+  const { language, viewer } = usePageContext();
   const messages = registeredMessages[language];
   const listUrl = `${routes.campaigns()}?year=${year.id}`;
   return (

@@ -23,23 +23,23 @@ export async function showRegistered(
   const { years, year, alliance, alliances } = await resolveRegistrationScope(deps, viewer, query);
   const sent = query.get("asked") ?? "";
   const props = {
-    pageContext,
     years,
     year,
     today: toLocalDate(deps.clock.now()),
     sentCount: /^\d{1,4}$/.test(sent) ? Number(sent) : undefined,
   };
-  if (!year) return htmlReply(RegisteredPage({ ...props, view: { rows: [] } }));
+  if (!year) return htmlReply(pageContext, RegisteredPage, { ...props, view: { rows: [] } });
   if (alliance) {
     const cursor = query.get("after") ?? undefined;
     const { items, next } = await deps.registry.listPledgesByAlliance(year, alliance.id, cursor);
     const pledges = items.toSorted((a, b) => compareUnitNames(a.name, b.name));
-    return htmlReply(RegisteredPage({ ...props, view: { alliance, pledges, next } }));
+    return htmlReply(pageContext, RegisteredPage, { ...props, view: { alliance, pledges, next } });
   }
   const onlyIds = alliances === "all" ? undefined : alliances.map(({ id }) => id);
-  return htmlReply(
-    RegisteredPage({ ...props, view: { rows: await loadAllianceRows(deps, year, onlyIds) } }),
-  );
+  return htmlReply(pageContext, RegisteredPage, {
+    ...props,
+    view: { rows: await loadAllianceRows(deps, year, onlyIds) },
+  });
 }
 
 /**

@@ -2,7 +2,7 @@ import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
@@ -11,7 +11,6 @@ import type { AmendFormSpec } from "./amend-form.rules.ts";
 
 /** Props shared by the amendment form and its preview page. */
 export type AmendView = AmendFormSpec & {
-  readonly pageContext: PageContext;
   readonly decisionId: string;
   /** Formatted number of the decision being amended. */
   readonly number: string;
@@ -23,11 +22,12 @@ export type AmendView = AmendFormSpec & {
 
 /** Renders the form for correcting, changing or revoking an issued decision. */
 export const AmendDecisionPage = (view: AmendView) => {
-  const { pageContext, act, decisionId, number, subject, form, formId } = view;
-  const messages = amendMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { act, decisionId, number, subject, form, formId } = view;
+  const messages = amendMessages[language];
   const title = messages.titles[act](number);
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <FormProblems form={form} />
       <PageHead title={title} caption={subject} lead={messages.leads[act]} />
       <Form form={form} action={routes.decisionAmendment(decisionId, act)}>
@@ -54,7 +54,8 @@ export const AmendDecisionPage = (view: AmendView) => {
 };
 
 /** Renders one fieldset per change, and a button that adds another. */
-const ChangeRows = ({ language, rows, form }: AmendView) => {
+const ChangeRows = ({ rows, form }: AmendView) => {
+  const { language } = usePageContext();
   const messages = amendMessages[language];
   return (
     <>
@@ -77,10 +78,11 @@ const ChangeRows = ({ language, rows, form }: AmendView) => {
  * Renders the draft of an amending decision, with buttons to send it to the chairman or edit it.
  */
 export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDocument }) => {
-  const { pageContext, act, decisionId, number, form, formId, paper } = view;
-  const messages = amendMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { act, decisionId, number, form, formId, paper } = view;
+  const messages = amendMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.previewTitle}>
+    <Layout title={messages.previewTitle}>
       <PageHead
         title={messages.previewTitle}
         caption={messages.titles[act](number)}

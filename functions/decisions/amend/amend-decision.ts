@@ -65,7 +65,7 @@ export async function amendDecision(
       form,
       deps.random.id("d"),
     );
-    return htmlReply(AmendDecisionPage(view));
+    return htmlReply(pageContext, AmendDecisionPage, view);
   }
   const formId = Id.safeParse(form.get("decision"));
   if (!formId.success || !formId.data.startsWith("d-"))
@@ -79,20 +79,23 @@ export async function amendDecision(
     const { language } = pageContext;
     const lead = decisionDetailMessages[language].notices.changed.title;
     const back = { href: decisionPath, label: amendMessages[language].back };
-    return htmlReply(UnsavedInputPage({ pageContext, form: view.form, lead, back }), 409);
+    return htmlReply(pageContext, UnsavedInputPage, { form: view.form, lead, back }, 409);
   };
   if (findAmendmentBlocker(decision) !== undefined) return refuse();
   const action = form.get("action");
-  if (action === "more" || action === "edit") return htmlReply(AmendDecisionPage(view));
+  if (action === "more" || action === "edit")
+    return htmlReply(pageContext, AmendDecisionPage, view);
   const parsed = parseAmendForm(view, form);
-  if (!parsed.values) return htmlReply(AmendDecisionPage({ ...view, form: parsed.form }), 422);
+  if (!parsed.values)
+    return htmlReply(pageContext, AmendDecisionPage, { ...view, form: parsed.form }, 422);
   const amendment = { ...parsed.values, id: formId.data, original: decision.id, act: act.data };
   if (action === "preview") {
     const built = await buildAmendment(deps, amendment);
     if (built.outcome !== "drafted") return refuse();
-    return htmlReply(
-      AmendPreviewPage({ ...view, paper: await composeDraft(deps, built.decision) }),
-    );
+    return htmlReply(pageContext, AmendPreviewPage, {
+      ...view,
+      paper: await composeDraft(deps, built.decision),
+    });
   }
   if (action !== "send")
     throw new InvalidInput('Form field "action" must be more, edit, preview or send');
@@ -122,7 +125,6 @@ const loadAmendView = async (
   };
   return {
     ...spec,
-    pageContext,
     formId,
     decisionId: decision.id,
     number: formatDecisionNumber(decision.number ?? 0),

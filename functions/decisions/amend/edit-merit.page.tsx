@@ -9,8 +9,8 @@ import { normaliseMerit } from "../../nominations/report-content/merit.rules.ts"
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
 import { editMeritMessages } from "./edit-merit.messages.ts";
@@ -34,20 +34,19 @@ export const meritForm = (language: Language, kind: NomineeKind) => {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly decision: Decision;
   readonly awardee: Awardee;
   readonly form: StateOf<typeof meritForm>;
 };
 
 /** Renders the desk's form for one awardee's merit line. */
-export const EditMeritPage = ({ pageContext, decision, awardee, form }: Props) => {
-  const { language } = pageContext;
+export const EditMeritPage = ({ decision, awardee, form }: Props) => {
+  const { language } = usePageContext();
   const messages = editMeritMessages[language];
   const { nominationId, nominee, merit: stored = "" } = awardee;
   const isOpen = decision.state === "waiting";
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       {!isOpen && (
         <Notice kind="warning" title={messages.closed}>

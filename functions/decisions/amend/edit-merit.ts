@@ -27,7 +27,7 @@ export function editMerit(
     const definition = meritForm(pageContext.language, awardee.nominee.kind);
     const isOpen = decision.state === "waiting";
     const showForm = (state: StateOf<typeof meritForm>, status: number) =>
-      htmlReply(EditMeritPage({ pageContext, decision, awardee, form: state }), status);
+      htmlReply(pageContext, EditMeritPage, { decision, awardee, form: state }, status);
     if (method === "GET") return showForm(definition.blank({ merit: stored }), isOpen ? 200 : 409);
 
     const input = form.get("merit");

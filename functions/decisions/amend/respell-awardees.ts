@@ -37,15 +37,15 @@ export function respellAwardees(
     const fields = listLateParts(language, lines, parts, request.form);
     if (Object.keys(fields).length > 0) {
       const back = { href: decisionPath, label: spellingMessages[language].back };
-      const form = { language, fields, input: request.form };
-      return htmlReply(UnsavedInputPage({ pageContext, form, back }), 409);
+      const form = { fields, input: request.form };
+      return htmlReply(pageContext, UnsavedInputPage, { form, back }, 409);
     }
     if (Object.keys(parts).length === 0) return seeOther(decisionPath);
 
     return serveForm(request, {
       form: spellingForm(language, parts),
       defaults: parts,
-      render: (form) => RespellAwardeesPage({ pageContext, decisionId: decision.id, form }),
+      render: (form) => RespellAwardeesPage({ decisionId: decision.id, form }),
       save: async (values) => {
         const change = { at: deps.clock.now(), by: actorFromSeat(seat) };
         const awardees = decision.awardees.map((awardee) =>

@@ -5,10 +5,10 @@ import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
 
@@ -27,16 +27,16 @@ export const cancelDecisionForm = (language: Language) => {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly decision: Decision;
   readonly form: StateOf<typeof cancelDecisionForm>;
 };
 
-export const TooLateToCancelPage = ({ pageContext, decision, form }: Props) => {
-  const messages = decisionDetailMessages[pageContext.language];
-  const caption = decisionCaption(decision, pageContext.language);
+export const TooLateToCancelPage = ({ decision, form }: Props) => {
+  const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
+  const caption = decisionCaption(decision, language);
   return (
-    <Layout pageContext={pageContext} title={messages.tooLateTitle}>
+    <Layout title={messages.tooLateTitle}>
       <PageHead title={messages.tooLateTitle} caption={caption} lead={messages.tooLate} />
       <UnsavedInput form={form} />
       <ButtonLink href={routes.decision(decision.id)}>{messages.keep}</ButtonLink>
@@ -44,11 +44,12 @@ export const TooLateToCancelPage = ({ pageContext, decision, form }: Props) => {
   );
 };
 
-export const CancelDecisionPage = ({ pageContext, decision, form }: Props) => {
-  const messages = decisionDetailMessages[pageContext.language];
-  const caption = decisionCaption(decision, pageContext.language);
+export const CancelDecisionPage = ({ decision, form }: Props) => {
+  const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
+  const caption = decisionCaption(decision, language);
   return (
-    <Layout pageContext={pageContext} title={messages.cancelTitle}>
+    <Layout title={messages.cancelTitle}>
       <FormProblems form={form} />
       <PageHead title={messages.cancelTitle} caption={caption} lead={messages.cancelLead} />
       <ConfirmStep

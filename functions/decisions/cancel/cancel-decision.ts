@@ -34,12 +34,12 @@ async function cancelDecision(
   const definition = cancelDecisionForm(pageContext.language);
   const showTooLate = () => {
     const form = request.method === "GET" ? definition.blank() : definition.parse(request.form);
-    return htmlReply(TooLateToCancelPage({ pageContext, decision, form }), 409);
+    return htmlReply(pageContext, TooLateToCancelPage, { decision, form }, 409);
   };
   if (decision.state !== "waiting") return showTooLate();
   return serveForm(request, {
     form: definition,
-    render: (form) => CancelDecisionPage({ pageContext, decision, form }),
+    render: (form) => CancelDecisionPage({ decision, form }),
     save: async ({ reason }) => {
       const outcome = await cancelUnsignedDecision(deps, decision.id, {
         at: deps.clock.now(),

@@ -19,7 +19,6 @@ import { decisionListMessages } from "../record/decisions.messages.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly now: string;
   readonly waiting: readonly Decision[];
   readonly nextWaiting: string | undefined;
@@ -41,7 +40,8 @@ const stateShapes: Readonly<Record<Decision["state"], IconName>> = {
 
 /** Renders the tables of decisions in progress and of a season's issued and cancelled decisions. */
 export const DecisionTables = (props: Props) => {
-  const { pageContext, seasons, season, signed, cancelled, waiting, earlierHref, now } = props;
+  const pageContext = usePageContext();
+  const { seasons, season, signed, cancelled, waiting, earlierHref, now } = props;
   const { language } = pageContext;
   const messages = decisionListMessages[language];
   const renderDueDate = (decision: Decision) => {
@@ -77,7 +77,6 @@ export const DecisionTables = (props: Props) => {
       {seasons.length > 1 && (
         <FilterRow action={routes.decisions()} label={messages.filter}>
           <SelectField
-            language={language}
             name="season"
             label={messages.season}
             value={season?.id}

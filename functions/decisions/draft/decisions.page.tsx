@@ -9,14 +9,12 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { DecisionTables } from "./decision-tables.page.tsx";
 import { decisionListMessages } from "../record/decisions.messages.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly now: string;
   readonly groups: readonly UndecidedGroup[];
   /** Nominations at the decision stage that cannot be included while they are frozen. */
@@ -42,7 +40,6 @@ type Props = {
  * issued decisions.
  */
 export const DecisionsPage = ({
-  pageContext,
   groups,
   frozen,
   nextPages,
@@ -50,10 +47,10 @@ export const DecisionsPage = ({
   result,
   ...lists
 }: Props) => {
-  const { language } = pageContext;
+  const { language } = usePageContext();
   const messages = decisionListMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
       {result === "drafted" && (
         <Notice kind="done" title={messages.draftedTitle}>
@@ -98,7 +95,7 @@ export const DecisionsPage = ({
           note={messages.olderSeasons}
         />
       </section>
-      <DecisionTables pageContext={pageContext} {...lists} />
+      <DecisionTables {...lists} />
     </Layout>
   );
 };
@@ -123,10 +120,10 @@ type GroupProps = {
 
 /** Renders a group's waiting nominations and the form that drafts their decision. */
 const DraftDecisionForm = ({ group, title }: GroupProps) => {
-  const pageContext = usePageContext();
-  const messages = decisionListMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = decisionListMessages[language];
   const { season, award, nominations, formId, before, after } = group;
-  const count = formatAwardeeCount(nominations, pageContext.language);
+  const count = formatAwardeeCount(nominations, language);
   return (
     <>
       <h3>{`${title} – ${season.name}`}</h3>

@@ -59,30 +59,27 @@ export async function listDecisions(
     season && deps.decisions.listPageBySeason(season.id, decisionsPerPage, earlier),
   ]);
   const result = query.get("result");
-  return htmlReply(
-    DecisionsPage({
-      pageContext,
-      now: deps.clock.now(),
-      ...groupUndecided(deps, undecided),
-      nextPages: undecided.flatMap(({ season: { id, name }, next }) =>
-        next === undefined ? [] : [{ name, href: decisionsUrl({ season: id, after: next }) }],
-      ),
-      nextSeasons: listedSeasons.next,
-      waiting: waiting.items,
-      nextWaiting: waiting.next,
-      seasons,
-      season,
-      signed: (seasonPage?.items ?? [])
-        .filter(({ state }) => state === "published")
-        .sort((a, b) => (b.number ?? 0) - (a.number ?? 0)),
-      cancelled: (seasonPage?.items ?? []).filter(({ state }) => state === "cancelled"),
-      earlierHref:
-        season && seasonPage?.next !== undefined
-          ? `${decisionsUrl({ season: season.id, earlier: seasonPage.next })}#signed`
-          : undefined,
-      result: result === "drafted" || result === "nothing" ? result : undefined,
-    }),
-  );
+  return htmlReply(pageContext, DecisionsPage, {
+    now: deps.clock.now(),
+    ...groupUndecided(deps, undecided),
+    nextPages: undecided.flatMap(({ season: { id, name }, next }) =>
+      next === undefined ? [] : [{ name, href: decisionsUrl({ season: id, after: next }) }],
+    ),
+    nextSeasons: listedSeasons.next,
+    waiting: waiting.items,
+    nextWaiting: waiting.next,
+    seasons,
+    season,
+    signed: (seasonPage?.items ?? [])
+      .filter(({ state }) => state === "published")
+      .sort((a, b) => (b.number ?? 0) - (a.number ?? 0)),
+    cancelled: (seasonPage?.items ?? []).filter(({ state }) => state === "cancelled"),
+    earlierHref:
+      season && seasonPage?.next !== undefined
+        ? `${decisionsUrl({ season: season.id, earlier: seasonPage.next })}#signed`
+        : undefined,
+    result: result === "drafted" || result === "nothing" ? result : undefined,
+  });
 }
 
 const decisionsUrl = (query: Record<string, string>): string =>

@@ -5,11 +5,11 @@ import { DossierReading } from "../../nominations/dossier-view/dossier-reading.p
 import type { RecordedAward } from "../../nominations/eligibility/declared-awards.rules.ts";
 import type { StageResult } from "../../nominations/evidence/stage-results.rules.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   /** As the draft prints it, which the desk may have edited. */
   readonly merit: string | undefined;
@@ -19,11 +19,12 @@ type Props = {
   readonly results: readonly StageResult[];
 };
 
-export const AwardeeDossierPage = ({ pageContext, ...reading }: Props) => {
+export const AwardeeDossierPage = ({ ...reading }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const { nominee, award, province, scoreSheet } = reading.nomination;
   return (
-    <Layout pageContext={pageContext} title={nominee.name} script="viewer">
+    <Layout title={nominee.name} script="viewer">
       <PageHead
         title={labelNominee(nominee)}
         caption={shortAwardName(award)[language]}
@@ -32,7 +33,6 @@ export const AwardeeDossierPage = ({ pageContext, ...reading }: Props) => {
       <DossierReading
         award={award}
         {...reading}
-        language={language}
         at={`${pagePathname(pageContext)}/files`}
         scores={scoreSheet}
         pledge={undefined}

@@ -62,17 +62,14 @@ export async function showAwardeeDossier(
     loadAwardHistories(deps, [{ nominationId: id, ...nominee }]),
     deps.nominations.listEvents(id),
   ]);
-  return htmlReplyWithFrames(
-    AwardeeDossierPage({
-      pageContext,
-      nomination,
-      merit: awardee.merit,
-      dossier,
-      files,
-      history: histories.get(id) ?? [],
-      results: listStageResults(events),
-    }),
-  );
+  return htmlReplyWithFrames(pageContext, AwardeeDossierPage, {
+    nomination,
+    merit: awardee.merit,
+    dossier,
+    files,
+    history: histories.get(id) ?? [],
+    results: listStageResults(events),
+  });
 }
 
 export const handler = page({

@@ -4,10 +4,11 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pdfReply, seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { LinkProblemPage } from "../../auth/link-problem.page.tsx";
+import { pdfReply, seeOther, type Reply } from "../../platform/reply.ts";
+
 import { composeDecision } from "../document/compose-decision.ts";
 import { resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
+import { deadLinkReply } from "../../auth/dead-link.ts";
 
 type LinkRequest = Pick<PageRequest, "pageContext"> & { readonly token: string };
 
@@ -29,7 +30,7 @@ export async function showDraft(
 ): Promise<Reply> {
   const resolved = await resolveSignLink(deps, token);
   if (resolved.outcome === "dead") {
-    return htmlReply(LinkProblemPage({ pageContext, why: resolved.why, contact: undefined }), 410);
+    return deadLinkReply(pageContext, resolved.why);
   }
   if (resolved.outcome === "signed") return seeOther(routes.signLink(token));
   const { decision, link } = resolved;

@@ -14,7 +14,7 @@ import {
 import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { decisionCaption, decisionLabel } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
 import type { DraftPart } from "./draft-fingerprint.rules.ts";
@@ -22,6 +22,7 @@ import type { signForm } from "./sign-form.rules.ts";
 import { signMessages } from "./sign.messages.ts";
 import type { UnprintableText } from "../../../schemas/values/printable.ts";
 import { UnprintableNotice } from "../../platform/components/forms/unprintable-notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { MissingSubmissionNotice } from "../../nominations/dossier-view/dossier-parts.page.tsx";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
@@ -30,7 +31,6 @@ import { EvidenceCard } from "./evidence.page.tsx";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly decision: Decision;
   readonly season: string;
   /** The council's session, if the award's route has one. */
@@ -67,14 +67,15 @@ type Props = {
  * cannot be signed.
  */
 export const SignDecisionPage = (props: Props) => {
-  const { pageContext, decision, season, paper, withdrawn, changed, proof } = props;
+  const pageContext = usePageContext();
+  const { decision, season, paper, withdrawn, changed, proof } = props;
   const { language } = pageContext;
   const messages = signMessages[language];
   const due = formatDeadline(signatureDue(decision), pageContext);
   const names = withdrawn.map(({ nominee }) => labelNominee(nominee)).join("; ");
   if (!paper) {
     return (
-      <Layout pageContext={pageContext} title={messages.nobodyTitle}>
+      <Layout title={messages.nobodyTitle}>
         <PageHead title={messages.nobodyTitle} caption={season} lead={messages.nobody} />
       </Layout>
     );
@@ -84,7 +85,7 @@ export const SignDecisionPage = (props: Props) => {
     const { title: blockedTitle, lead, next } = messages.blocked[blocker];
     const blockingNames = props[blocker].map(({ nominee }) => labelNominee(nominee)).join("; ");
     return (
-      <Layout pageContext={pageContext} title={blockedTitle}>
+      <Layout title={blockedTitle}>
         <PageHead title={blockedTitle} caption={season} lead={lead(blockingNames)} />
         <SummaryList rows={[{ label: messages.award, value: decisionLabel(decision, language) }]} />
         <p>{next}</p>
@@ -93,7 +94,7 @@ export const SignDecisionPage = (props: Props) => {
   }
   if (props.unprintable?.[0]) {
     return (
-      <Layout pageContext={pageContext} title={messages.blocked.frozen.title}>
+      <Layout title={messages.blocked.frozen.title}>
         <PageHead title={messages.blocked.frozen.title} caption={season} />
         <UnprintableNotice texts={props.unprintable}>
           {spellingMessages[language].forSigner}
@@ -102,12 +103,7 @@ export const SignDecisionPage = (props: Props) => {
     );
   }
   return (
-    <Layout
-      pageContext={pageContext}
-      title={messages.title}
-      width="board"
-      {...(proof && { script: "passkey" })}
-    >
+    <Layout title={messages.title} width="board" {...(proof && { script: "passkey" })}>
       <FormProblems form={props.form} />
       <PageHead
         title={messages.title}

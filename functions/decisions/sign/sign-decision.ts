@@ -8,7 +8,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { LinkProblemPage } from "../../auth/link-problem.page.tsx";
+
 import { composeDecision } from "../document/compose-decision.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import type { Signer } from "../signer/signer.rules.ts";
@@ -26,6 +26,7 @@ import { sendDraftBack } from "./send-draft-back.ts";
 import { SignDecisionPage } from "./sign-decision.page.tsx";
 import { signForm } from "./sign-form.rules.ts";
 import { findSigningObstacles } from "../document/spelling.rules.ts";
+import { deadLinkReply } from "../../auth/dead-link.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
   readonly token: string;
@@ -64,7 +65,7 @@ async function serveSignForm(
   const { clock, hasher, registry } = deps;
   const resolved = await resolveSignLink(deps, token);
   if (resolved.outcome === "dead") {
-    return htmlReply(LinkProblemPage({ pageContext, why: resolved.why, contact: undefined }), 410);
+    return deadLinkReply(pageContext, resolved.why);
   }
   const isPost = method === "POST";
   const definition = signForm(pageContext.language);
@@ -81,16 +82,13 @@ async function serveSignForm(
     if (isPost) return seeOther(signPath);
     const { approval } = decision;
     const signerPasskeys = approval ? await deps.passkeys.listByPerson(approval.personId) : [];
-    return htmlReply(
-      DecisionSignedPage({
-        pageContext,
-        decision,
-        season,
-        passkeyCount: signerPasskeys.length,
-        issued: await loadIssuedDecision(deps, decision, pageContext.mock),
-        now: clock.now(),
-      }),
-    );
+    return htmlReply(pageContext, DecisionSignedPage, {
+      decision,
+      season,
+      passkeyCount: signerPasskeys.length,
+      issued: await loadIssuedDecision(deps, decision, pageContext.mock),
+      now: clock.now(),
+    });
   }
 
   const { link, withdrawn, frozen, conflicting } = resolved;
@@ -100,7 +98,7 @@ async function serveSignForm(
   if (isPost && reason !== undefined) {
     const sentBack = { decision, link, seasonName: season, signer: signer.name, reason };
     return (await sendDraftBack(deps, sentBack))
-      ? htmlReply(DraftSentBackPage({ pageContext, season, reason }))
+      ? htmlReply(pageContext, DraftSentBackPage, { season, reason })
       : seeOther(signPath);
   }
   const isIncomplete = unticked || action === "return";
@@ -117,7 +115,6 @@ async function serveSignForm(
   const showForm = (changed?: readonly DraftPart[], unproven = false) => {
     const shown = draft ? serializeDraftFingerprint(draft) : "";
     const facts = {
-      pageContext,
       decision,
       season,
       paper,
@@ -134,7 +131,12 @@ async function serveSignForm(
     const status = changed || unproven ? 409 : isIncomplete ? 422 : 200;
     // After any other refusal nothing is selected, so that the signer chooses again.
     const state = isIncomplete ? parsed : definition.blank();
-    return htmlReply(SignDecisionPage({ ...facts, ...passkeyProps, form: state }), status);
+    return htmlReply(
+      pageContext,
+      SignDecisionPage,
+      { ...facts, ...passkeyProps, form: state },
+      status,
+    );
   };
   if (!isPost || action === "return") return showForm();
 

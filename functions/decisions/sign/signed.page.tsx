@@ -15,14 +15,14 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { VerifyCard } from "../../platform/components/documents/verify-card.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { issuedMessages } from "../../platform/messages/issued.messages.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
 import { signMessages } from "./sign.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly decision: Decision;
   readonly season: string;
   readonly now: Instant;
@@ -36,14 +36,14 @@ type Props = {
 
 /** Presents the sealed decision. Until its PDF exists, the page says so and reloads itself. */
 export const DecisionSignedPage = (props: Props) => {
-  const { pageContext, decision, season, issued } = props;
+  const { language } = usePageContext();
+  const { decision, season, issued } = props;
   if (!issued) return <IssuingPage {...props} />;
-  const { language } = pageContext;
   const messages = signMessages[language];
   const labels = issuedMessages[language];
   const { number = 0, date = "", awardees, amendedBy = [] } = decision;
   return (
-    <Layout pageContext={pageContext} title={messages.issuedTitle} width="board">
+    <Layout title={messages.issuedTitle} width="board">
       {amendedBy.length > 0 && <Notice kind="warning" title={messages.amendedSince} />}
       <Ceremony
         caption={season}
@@ -71,13 +71,13 @@ export const DecisionSignedPage = (props: Props) => {
 };
 
 const IssuingPage = (props: Props) => {
-  const { pageContext, decision, season, now } = props;
+  const pageContext = usePageContext();
+  const { decision, season, now } = props;
   const messages = signMessages[pageContext.language];
   // Issuing takes seconds. After a minute it waits for a retry, so the page asks less often.
   const isSlow = addSeconds(decision.approval?.at ?? now, 60) < now;
   return (
     <Layout
-      pageContext={pageContext}
       title={messages.signedTitle}
       refresh={{ seconds: isSlow ? 30 : 2, to: pagePathname(pageContext) }}
     >
@@ -90,7 +90,8 @@ const IssuingPage = (props: Props) => {
   );
 };
 
-const RecordCard = ({ pageContext: { language }, decision: { approval }, passkeyCount }: Props) => {
+const RecordCard = ({ decision: { approval }, passkeyCount }: Props) => {
+  const { language } = usePageContext();
   const messages = signMessages[language];
   return (
     <div class="card">
@@ -121,12 +122,13 @@ const RecordCard = ({ pageContext: { language }, decision: { approval }, passkey
   );
 };
 
-type SentBackProps = Pick<Props, "pageContext" | "season"> & { readonly reason: string };
+type SentBackProps = Pick<Props, "season"> & { readonly reason: string };
 
-export const DraftSentBackPage = ({ pageContext, season, reason }: SentBackProps) => {
-  const { sendBack } = signMessages[pageContext.language];
+export const DraftSentBackPage = ({ season, reason }: SentBackProps) => {
+  const { language } = usePageContext();
+  const { sendBack } = signMessages[language];
   return (
-    <Layout pageContext={pageContext} title={sendBack.doneTitle}>
+    <Layout title={sendBack.doneTitle}>
       <PageHead title={sendBack.doneTitle} caption={season} lead={sendBack.done} />
       <p class="card as-typed">“{reason}”</p>
     </Layout>

@@ -15,8 +15,8 @@ type Props = {
 
 /** Renders the desk's actions: remind or cancel before signing, amend once published. */
 export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
-  const pageContext = usePageContext();
-  const messages = decisionDetailMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
   const { id, state, version, pending } = decision;
   if (state === "cancelled") {
     return decision.amends ? null : (

@@ -5,8 +5,8 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import {
   formatDecisionNumber,
@@ -31,7 +31,6 @@ import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
 export type DecisionNotice = keyof typeof decisionDetailMessages.vi.notices;
 
 type DecisionView = {
-  readonly pageContext: PageContext;
   readonly decision: Decision;
   /** Why the signer cannot be reminded now. */
   readonly reminderRefusal?: ReminderRefusal | undefined;
@@ -51,15 +50,15 @@ type DecisionView = {
 
 /** Renders the desk's page for one decision: status, awardees, history and available actions. */
 export const DecisionPage = (view: DecisionView) => {
-  const { pageContext, decision, subject, season, notice } = view;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { decision, subject, season, notice } = view;
   const messages = decisionDetailMessages[language];
   const title =
     decision.number === undefined
       ? messages.draftTitle
       : messages.title(formatDecisionNumber(decision.number));
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       {notice !== undefined && (
         <Notice
           kind={["changed", "before", "unheld", "enough"].includes(notice) ? "warning" : "done"}
@@ -110,7 +109,8 @@ export const DecisionPage = (view: DecisionView) => {
   );
 };
 
-const DecisionSummary = ({ pageContext, decision, signer }: DecisionView) => {
+const DecisionSummary = ({ decision, signer }: DecisionView) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = decisionDetailMessages[language];
   const { state, openedAt, amends } = decision;
@@ -150,7 +150,8 @@ const DecisionSummary = ({ pageContext, decision, signer }: DecisionView) => {
   );
 };
 
-const AwardeeTable = ({ pageContext: { language }, decision, lines }: DecisionView) => {
+const AwardeeTable = ({ decision, lines }: DecisionView) => {
+  const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const title = messages.listTitle(formatAwardeeCount(decision.awardees, language));
   const revokingDecisionNumber = (by: string) =>

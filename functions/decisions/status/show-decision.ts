@@ -42,28 +42,25 @@ export async function showDecision(
   const hasBounced = latestMailPerRecipient(mails).some(
     ({ state, personId }) => state === "bounced" && signers.includes(personId),
   );
-  return htmlReply(
-    DecisionPage({
-      pageContext,
+  return htmlReply(pageContext, DecisionPage, {
+    decision,
+    subject: decisionSubject(decision, season.kind),
+    season: season.name,
+    lines: currentAwardeeLines(decision, organisations),
+    signer: eligible[0]?.person.name,
+    // While the signature is pending, failed emails to former seat holders are irrelevant.
+    unreached: findUnreachedRecipients(mails, deps.clock.now())
+      .filter(({ personId }) => decision.state !== "waiting" || signers.includes(personId))
+      .map(({ name }) => name),
+    reminderRefusal: findSignerReminderRefusal(
       decision,
-      subject: decisionSubject(decision, season.kind),
-      season: season.name,
-      lines: currentAwardeeLines(decision, organisations),
-      signer: eligible[0]?.person.name,
-      // While the signature is pending, failed emails to former seat holders are irrelevant.
-      unreached: findUnreachedRecipients(mails, deps.clock.now())
-        .filter(({ personId }) => decision.state !== "waiting" || signers.includes(personId))
-        .map(({ name }) => name),
-      reminderRefusal: findSignerReminderRefusal(
-        decision,
-        { hasSigner: signers.length > 0, hasBounced },
-        deps.clock.now(),
-      ),
-      conflictingNames: decision.state === "waiting" ? conflictingNames : [],
-      frozen: frozen.map(({ nominee }) => nominee.name),
-      notice: notices.find((notice) => notice === query.get("said")),
-    }),
-  );
+      { hasSigner: signers.length > 0, hasBounced },
+      deps.clock.now(),
+    ),
+    conflictingNames: decision.state === "waiting" ? conflictingNames : [],
+    frozen: frozen.map(({ nominee }) => nominee.name),
+    notice: notices.find((notice) => notice === query.get("said")),
+  });
 }
 
 function loadRelatedData(deps: ShowDecisionDeps, decision: Decision) {

@@ -10,10 +10,10 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { decisionLabel } from "../document/decision-names.rules.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pendingSignatureMessages } from "./to-sign.messages.ts";
 
 /**
@@ -32,7 +32,6 @@ type PendingSignature = {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly email: string;
   readonly waiting: readonly PendingSignature[];
   readonly next: string | undefined;
@@ -44,14 +43,8 @@ type Props = {
  * Renders the decisions awaiting the viewer's signature, each with its dates and a button that
  * resends the signing link.
  */
-export const PendingSignaturesPage = ({
-  pageContext,
-  email,
-  waiting,
-  next,
-  now,
-  notice,
-}: Props) => {
+export const PendingSignaturesPage = ({ email, waiting, next, now, notice }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = pendingSignatureMessages[language];
   const isPart = next !== undefined || /[?&]after=/u.test(pageContext.path);
@@ -59,7 +52,7 @@ export const PendingSignaturesPage = ({
   const count = isEmpty ? messages.none : messages.title(waiting.length);
   const title = isPart ? messages.titleOfPart : count;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       {notice && (
         <Notice
           kind={notice === "sent" ? "done" : "warning"}

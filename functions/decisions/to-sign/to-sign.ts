@@ -51,21 +51,18 @@ export async function showPendingSignatures(
     deps.mailRecords.listUndelivered(now),
   ]);
   const waiting = items.filter(({ state }) => state === "waiting");
-  return htmlReply(
-    PendingSignaturesPage({
-      pageContext,
-      email: viewer.person.email,
-      now,
-      next,
-      waiting: waiting.map((decision) => ({
-        decision,
-        missed: findUnreachedRecipients(undelivered.get(decision.id) ?? [], now).find(
-          ({ personId }) => personId === viewer.person.id,
-        )?.mail,
-      })),
-      notice: resendLinkOutcomes.find((outcome) => outcome === query.get("said")),
-    }),
-  );
+  return htmlReply(pageContext, PendingSignaturesPage, {
+    email: viewer.person.email,
+    now,
+    next,
+    waiting: waiting.map((decision) => ({
+      decision,
+      missed: findUnreachedRecipients(undelivered.get(decision.id) ?? [], now).find(
+        ({ personId }) => personId === viewer.person.id,
+      )?.mail,
+    })),
+    notice: resendLinkOutcomes.find((outcome) => outcome === query.get("said")),
+  });
 }
 
 /** The email id includes the hour, which limits resends to one per hour. */

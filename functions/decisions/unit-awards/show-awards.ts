@@ -42,17 +42,14 @@ export async function showAwards(
   const [unit, ...predecessors] = lineage;
   if (!unit) throw new NotFound("The unit named in the URL was not found");
   const url = `${deps.publicUrl}${routes.unitAwards(unit.id)}`;
-  return htmlReply(
-    AwardRecordPage({
-      pageContext,
-      unit,
-      predecessors,
-      url,
-      awards: await loadUnitAwards(deps, unit, lineage),
-      day: toLocalDate(deps.clock.now()),
-      code: deps.drawCode(url),
-    }),
-  );
+  return htmlReply(pageContext, AwardRecordPage, {
+    unit,
+    predecessors,
+    url,
+    awards: await loadUnitAwards(deps, unit, lineage),
+    day: toLocalDate(deps.clock.now()),
+    code: deps.drawCode(url),
+  });
 }
 
 export const handler = page({

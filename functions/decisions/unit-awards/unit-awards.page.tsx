@@ -5,14 +5,13 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { describeAwardDecision } from "./unit-awards.rules.ts";
 import { awardRecordMessages } from "./unit-awards.messages.ts";
 import { QrCode } from "../../platform/components/documents/qr-code.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly unit: Organisation;
   /** The unit's predecessors before mergers. */
   readonly predecessors: readonly Pick<Organisation, "name">[];
@@ -28,12 +27,12 @@ type Props = {
  * members.
  */
 export const AwardRecordPage = (props: Props) => {
-  const { pageContext, unit, predecessors, awards, day, url, code } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { unit, predecessors, awards, day, url, code } = props;
   const messages = awardRecordMessages[language];
   const validCount = awards.signed.filter(({ revokedBy }) => revokedBy === undefined).length;
   return (
-    <Layout pageContext={pageContext} title={unit.name}>
+    <Layout title={unit.name}>
       <PageHead
         title={unit.name}
         caption={messages.over}
@@ -76,7 +75,7 @@ export const AwardRecordPage = (props: Props) => {
 type TableProps = Props & { readonly caption: string; readonly rows: readonly PastAward[] };
 
 const AwardTable = ({ caption, rows, ...props }: TableProps) => {
-  const messages = awardRecordMessages[props.pageContext.language];
+  const messages = awardRecordMessages[usePageContext().language];
   return (
     <DataTable
       caption={caption}
@@ -98,7 +97,8 @@ const AwardTable = ({ caption, rows, ...props }: TableProps) => {
 
 type AwardProps = { readonly award: PastAward };
 
-const AwardCell = ({ pageContext: { language }, unit, award }: Props & AwardProps) => {
+const AwardCell = ({ unit, award }: Props & AwardProps) => {
+  const { language } = usePageContext();
   const messages = awardRecordMessages[language];
   const { nominee, correctedTo = nominee, revokedBy } = award;
   return (

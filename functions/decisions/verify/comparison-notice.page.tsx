@@ -18,8 +18,8 @@ const noticeKinds = {
 
 /** Renders the result of the file comparison at the top of the page. */
 export const ComparisonNotice = ({ compared }: ComparisonNoticeProps) => {
-  const pageContext = usePageContext();
-  const messages = comparisonMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = comparisonMessages[language];
   if (compared.outcome === "document") return <RecognisedFileNotice file={compared.file} />;
   if (compared.outcome === "before" || compared.outcome === "other") {
     const { title, next } = messages[compared.outcome];

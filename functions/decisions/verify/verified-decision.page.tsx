@@ -3,9 +3,10 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { amendmentMessages } from "../../nominations/dossier/nomination.messages.ts";
 import type { FileComparison } from "./file-comparison.rules.ts";
 import type { DecisionVerification, PublishedFacts } from "./published-facts.rules.ts";
@@ -15,7 +16,6 @@ import { CompareForm, compareScriptProps } from "./verify-form.page.tsx";
 import { verifyMessages } from "./verify.messages.ts";
 
 type Props = DecisionVerification & {
-  readonly pageContext: PageContext;
   /** Localised count of the awardees. */
   readonly count: string;
   /** The comparison result, if the visitor supplied a file. */
@@ -24,15 +24,12 @@ type Props = DecisionVerification & {
 
 /** Renders the public verification page of a decision: authenticity, signer, awardees and file. */
 export const VerifiedDecisionPage = (props: Props) => {
-  const { pageContext, number, facts, file, compared } = props;
+  const pageContext = usePageContext();
+  const { number, facts, file, compared } = props;
   const { language } = pageContext;
   const messages = verifyMessages[language];
   return (
-    <Layout
-      pageContext={pageContext}
-      title={messages.title(number)}
-      {...compareScriptProps(compared?.outcome)}
-    >
+    <Layout title={messages.title(number)} {...compareScriptProps(compared?.outcome)}>
       {compared && <ComparisonNotice compared={compared} />}
       <PageHead title={messages.title(number)} lead={facts?.subject} />
       <VerificationNotice {...props} />
@@ -69,12 +66,12 @@ export const VerifiedDecisionPage = (props: Props) => {
   );
 };
 
-type FactsProps = Pick<Props, "pageContext"> & { readonly facts: PublishedFacts };
+type FactsProps = { readonly facts: PublishedFacts };
 type AwardeesProps = FactsProps & Pick<Props, "count" | "units">;
 
 /** Renders the facts of the signed file, with amendments applied. */
-const DecisionFactsSection = ({ pageContext, facts, count, units }: AwardeesProps) => {
-  const { language } = pageContext;
+const DecisionFactsSection = ({ facts, count, units }: AwardeesProps) => {
+  const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
     <>
@@ -92,15 +89,16 @@ const DecisionFactsSection = ({ pageContext, facts, count, units }: AwardeesProp
           },
         ]}
       />
-      <AmendedDecisionLink pageContext={pageContext} facts={facts} />
+      <AmendedDecisionLink facts={facts} />
       <h2>{facts.amends ? messages.concerned(count) : messages.awardees(count)}</h2>
       {facts.amendedBy.length > 0 && <p class="hint">{messages.asNow}</p>}
-      <AwardeeTable pageContext={pageContext} facts={facts} count={count} units={units} />
+      <AwardeeTable facts={facts} count={count} units={units} />
     </>
   );
 };
 
-const AmendedDecisionLink = ({ pageContext: { language }, facts: { amends } }: FactsProps) => {
+const AmendedDecisionLink = ({ facts: { amends } }: FactsProps) => {
+  const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
     amends && (
@@ -115,7 +113,8 @@ const AmendedDecisionLink = ({ pageContext: { language }, facts: { amends } }: F
   );
 };
 
-const AmendmentsNotice = ({ pageContext: { language }, facts }: FactsProps) => {
+const AmendmentsNotice = ({ facts }: FactsProps) => {
+  const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
     <Notice
@@ -133,8 +132,9 @@ const AmendmentsNotice = ({ pageContext: { language }, facts }: FactsProps) => {
   );
 };
 
-const VerificationNotice = ({ pageContext, facts, proof }: Props) => {
-  const messages = verifyMessages[pageContext.language];
+const VerificationNotice = ({ facts, proof }: Props) => {
+  const { language } = usePageContext();
+  const messages = verifyMessages[language];
   if (proof !== "confirmed" || !facts) {
     const { title, next } = messages.proofs[proof];
     return (
@@ -142,14 +142,11 @@ const VerificationNotice = ({ pageContext, facts, proof }: Props) => {
         <Notice kind={proof === "awaited" ? "info" : "problem"} title={title}>
           <p>{next}</p>
         </Notice>
-        {facts && facts.amendedBy.length > 0 && (
-          <AmendmentsNotice pageContext={pageContext} facts={facts} />
-        )}
+        {facts && facts.amendedBy.length > 0 && <AmendmentsNotice facts={facts} />}
       </>
     );
   }
-  if (facts.amendedBy.length > 0)
-    return <AmendmentsNotice pageContext={pageContext} facts={facts} />;
+  if (facts.amendedBy.length > 0) return <AmendmentsNotice facts={facts} />;
   return (
     <Notice kind="done" title={messages.real}>
       <p>{messages.realBody(formatShortDate(facts.date), facts.signer)}</p>
@@ -157,8 +154,9 @@ const VerificationNotice = ({ pageContext, facts, proof }: Props) => {
   );
 };
 
-const AwardeeTable = ({ pageContext, facts, count, units }: AwardeesProps) => {
-  const messages = verifyMessages[pageContext.language];
+const AwardeeTable = ({ facts, count, units }: AwardeesProps) => {
+  const { language } = usePageContext();
+  const messages = verifyMessages[language];
   const { awardees } = facts;
   const columns = [
     { key: "name", title: messages.name },

@@ -10,7 +10,6 @@ import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { comparisonMessages } from "./comparison.messages.ts";
@@ -19,7 +18,6 @@ import type { RecognisedFile } from "./recognised-file.rules.ts";
 import { verifyMessages } from "./verify.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly formInput: { readonly number: string; readonly year: string };
   readonly errors: readonly FieldError[];
   /**
@@ -33,11 +31,11 @@ type Props = {
  * Renders the lookup form for a decision's number and year, keeping the input after a validation
  * error.
  */
-export const VerifyFormPage = ({ pageContext, formInput, errors, compared }: Props) => {
-  const { language } = pageContext;
+export const VerifyFormPage = ({ formInput, errors, compared }: Props) => {
+  const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.formTitle} {...compareScriptProps(compared)}>
+    <Layout title={messages.formTitle} {...compareScriptProps(compared)}>
       <ErrorSummary errors={errors} />
       {typeof compared === "object" && <RecognisedFileNotice file={compared} />}
       {typeof compared === "string" && (
@@ -48,7 +46,6 @@ export const VerifyFormPage = ({ pageContext, formInput, errors, compared }: Pro
       <PageHead title={messages.formTitle} lead={messages.formLead} />
       <form method="get" action={routes.verify()}>
         <TextField
-          language={language}
           errors={errors}
           name="number"
           label={messages.number}
@@ -57,7 +54,6 @@ export const VerifyFormPage = ({ pageContext, formInput, errors, compared }: Pro
           width="medium"
         />
         <TextField
-          language={language}
           errors={errors}
           name="year"
           label={messages.year}
@@ -75,7 +71,6 @@ export const VerifyFormPage = ({ pageContext, formInput, errors, compared }: Pro
 };
 
 type UnknownDecisionPageProps = {
-  readonly pageContext: PageContext;
   readonly number: number;
   readonly year?: number;
   /** The number was used, but the system has neither the record nor the file. */
@@ -83,16 +78,12 @@ type UnknownDecisionPageProps = {
 };
 
 /** Renders the page for a decision number that was never issued, with hints on what to check. */
-export const UnknownDecisionPage = ({
-  pageContext,
-  number,
-  year,
-  isUsed,
-}: UnknownDecisionPageProps) => {
-  const messages = verifyMessages[pageContext.language];
+export const UnknownDecisionPage = ({ number, year, isUsed }: UnknownDecisionPageProps) => {
+  const { language, helpLine } = usePageContext();
+  const messages = verifyMessages[language];
   const title = (isUsed ? messages.notHeld : messages.notFound)(formatDecisionNumber(number));
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead title={title} lead={isUsed ? messages.notHeldLead : messages.notFoundLead(year)} />
       <h2>{messages.checkTitle}</h2>
       <ul>
@@ -101,7 +92,7 @@ export const UnknownDecisionPage = ({
         ))}
       </ul>
       <p>
-        {messages.doubt} <HelpLine line={pageContext.helpLine} />
+        {messages.doubt} <HelpLine line={helpLine} />
       </p>
       <div class="acts">
         <ButtonLink href={routes.verify()}>{messages.again}</ButtonLink>
@@ -111,17 +102,17 @@ export const UnknownDecisionPage = ({
 };
 
 type ChooseYearPageProps = {
-  readonly pageContext: PageContext;
   readonly number: number;
   readonly years: readonly number[];
 };
 
 /** Renders the years that have a decision with the requested number. */
-export const ChooseYearPage = ({ pageContext, number, years }: ChooseYearPageProps) => {
-  const messages = verifyMessages[pageContext.language];
+export const ChooseYearPage = ({ number, years }: ChooseYearPageProps) => {
+  const { language } = usePageContext();
+  const messages = verifyMessages[language];
   const title = messages.title(formatDecisionNumber(number));
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead title={title} lead={messages.chooseYear} />
       <div class="acts">
         {years.map((year) => (
@@ -137,19 +128,18 @@ export const ChooseYearPage = ({ pageContext, number, years }: ChooseYearPagePro
 };
 
 type FileProblemPageProps = {
-  readonly pageContext: PageContext;
   /** The path that the file was posted to, used for another attempt. */
   readonly action: string;
   readonly message: string;
 };
 
 /** Renders the upload form again after a missing or oversized file. */
-export const FileProblemPage = ({ pageContext, action, message }: FileProblemPageProps) => {
-  const { language } = pageContext;
+export const FileProblemPage = ({ action, message }: FileProblemPageProps) => {
+  const { language } = usePageContext();
   const messages = verifyMessages[language];
   const errors = [{ field: "file", message }];
   return (
-    <Layout pageContext={pageContext} title={messages.compareAct} script="compare">
+    <Layout title={messages.compareAct} script="compare">
       <ErrorSummary errors={errors} />
       <PageHead title={messages.compareAct} />
       <CompareForm action={action} errors={errors} />
@@ -175,7 +165,7 @@ type CompareFormProps = {
 export const CompareForm = ({ action, size, errors = [] }: CompareFormProps) => {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
-  const field = { language, errors, name: "file", label: messages.compareFile };
+  const field = { errors, name: "file", label: messages.compareFile };
   return (
     <section aria-labelledby="compare">
       <h2 id="compare">{messages.compareTitle}</h2>

@@ -27,7 +27,6 @@ export const FilterForm = ({ filter, seasons }: Props) => {
       aria-label={messages.label}
     >
       <TextField
-        language={language}
         name="name"
         label={messages.name}
         type="search"
@@ -40,14 +39,12 @@ export const FilterForm = ({ filter, seasons }: Props) => {
         <summary>{messages.others}</summary>
         <div class="filter">
           <SelectField
-            language={language}
             name="season"
             label={messages.season}
             value={filter.season}
             options={[all, ...seasons.map(({ id, name }) => ({ value: id, label: name }))]}
           />
           <SelectField
-            language={language}
             name="stage"
             label={messages.stage}
             value={filter.stage}
@@ -61,25 +58,14 @@ export const FilterForm = ({ filter, seasons }: Props) => {
             ]}
           />
           <TextField
-            language={language}
             name="province"
             label={messages.province}
             type="search"
             value={filter.province}
             maxlength={80}
           />
-          <CheckboxField
-            language={language}
-            name="overdue"
-            label={messages.overdue}
-            checked={filter.overdueOnly}
-          />
-          <CheckboxField
-            language={language}
-            name="frozen"
-            label={messages.frozen}
-            checked={filter.frozenOnly}
-          />
+          <CheckboxField name="overdue" label={messages.overdue} checked={filter.overdueOnly} />
+          <CheckboxField name="frozen" label={messages.frozen} checked={filter.frozenOnly} />
           <Button kind="secondary">{uiMessages[language].filter}</Button>
           {isFiltered(filter) && <p class="hint">{uiMessages[language].keepFilter}</p>}
         </div>

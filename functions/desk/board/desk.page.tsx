@@ -12,11 +12,11 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { DeskRow } from "../actions/desk.rules.ts";
 import { StalledSection } from "./stalled.page.tsx";
 import { isFiltered, type DeskFilter } from "../actions/desk-filter.rules.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FilterForm } from "./desk-filter.page.tsx";
 import { DeskTable } from "./desk-table.page.tsx";
 import { deskMessages } from "./desk.messages.ts";
@@ -41,7 +41,6 @@ export const deskNotices = [
 export type DeskNotice = (typeof deskNotices)[number];
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly now: Instant;
   /** False while the user filters or pages through the list. */
   readonly showsOverview: boolean;
@@ -80,8 +79,8 @@ type Props = {
 
 /** Renders the desk's board: the pipeline, the stalled nominations, then the other open ones. */
 export const DeskPage = (props: Props) => {
-  const { pageContext, rows, groups, filter, showsOverview, more, first, notice } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { rows, groups, filter, showsOverview, more, first, notice } = props;
   const messages = deskMessages[language];
   const overdueCount = rows.filter(({ overdue }) => overdue).length;
   const isEmpty = rows.length + groups.length + props.objections.length === 0;
@@ -91,11 +90,11 @@ export const DeskPage = (props: Props) => {
       ? messages.noMatches
       : messages.noMatchesYet(filter.name.trim() !== "");
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       {notice !== undefined && <ActionNotice {...props} notice={notice} />}
       {props.remindedBefore && <AlreadyRemindedNotice mails={props.remindedBefore} />}
       <PageHead title={messages.title} />
-      {props.warnings && <OperationNotices language={language} {...props.warnings} />}
+      {props.warnings && <OperationNotices {...props.warnings} />}
       {props.pipeline && <Pipeline {...props.pipeline} />}
       {!showsOverview && <FilterForm {...props} />}
       {(showsOverview || groups.length > 0) && (
@@ -122,12 +121,9 @@ export const DeskPage = (props: Props) => {
   );
 };
 
-const ActionNotice = ({
-  pageContext,
-  notice,
-  bulkResult,
-}: Props & { readonly notice: DeskNotice }) => {
-  const messages = deskMessages[pageContext.language].notices;
+const ActionNotice = ({ notice, bulkResult }: Props & { readonly notice: DeskNotice }) => {
+  const { language } = usePageContext();
+  const messages = deskMessages[language].notices;
   if (notice === "several") {
     const { title, next } = messages.several(bulkResult.done, bulkResult.left);
     return (
@@ -144,19 +140,11 @@ const ActionNotice = ({
   );
 };
 
-type InProgressProps = Pick<
-  Props,
-  "pageContext" | "sessions" | "decisions" | "nextDecisions" | "unreached"
->;
+type InProgressProps = Pick<Props, "sessions" | "decisions" | "nextDecisions" | "unreached">;
 
 /** Renders a summary of the sessions and decisions in progress, or nothing if there are none. */
-const InProgressFolds = ({
-  pageContext,
-  sessions,
-  decisions,
-  nextDecisions,
-  unreached,
-}: InProgressProps) => {
+const InProgressFolds = ({ sessions, decisions, nextDecisions, unreached }: InProgressProps) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = deskMessages[language].waiting;
   const hasUnreached = ({ id }: { readonly id: string }) => (unreached.get(id) ?? []).length > 0;

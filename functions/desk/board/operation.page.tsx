@@ -1,9 +1,9 @@
 import type { MailRecord } from "../../../schemas/messaging/mail.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import type { SilentVote } from "../../../schemas/runtime/operation.ts";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SilentVoteNotices } from "../../votes/turnout/silence.page.tsx";
 import { PageLinks } from "../../platform/components/page-links.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { slicePage } from "../../platform/pure/slice-page.ts";
 import { operationMessages } from "./operation.messages.ts";
 
@@ -21,8 +21,9 @@ export type OperationWarnings = {
 const failuresPerPage = 20;
 
 /** Renders the warnings about a restored copy, silent votes and emails that failed for a known reason. */
-export const OperationNotices = (props: OperationWarnings & { readonly language: Language }) => {
-  const { language, isHeld, silentVotes, undelivered, delayed } = props;
+export const OperationNotices = (props: OperationWarnings) => {
+  const { language } = usePageContext();
+  const { isHeld, silentVotes, undelivered, delayed } = props;
   const messages = operationMessages[language];
   const failures = new Set(
     undelivered.flatMap(({ name, failure }) =>

@@ -121,48 +121,45 @@ export async function showDesk(
     ),
     ...openDecisions.map((item) => [item.id, unreachedSigners(item)] as const),
   ]);
-  return htmlReply(
-    DeskPage({
-      pageContext,
-      now,
-      showsOverview,
-      pipeline,
-      groups: groupStalledRows([...recordedRows, ...(stalledCursor === undefined ? rows : [])]),
-      lateWork: listLateWork(otherWork, now),
-      hasMoreStalled:
-        objectionPage.next !== undefined ||
-        worstStalls?.next !== undefined ||
-        (list.next !== undefined && rows.at(-1)?.overdue === true),
-      moreStalled:
-        worstStalls?.next === undefined
-          ? undefined
-          : `${routes.desk()}?${new URLSearchParams({ stalled: worstStalls.next }).toString()}#stalled`,
-      rows: rows.filter(
-        ({ nomination, stall }) =>
-          !stall && !objections.some(({ nominationId }) => nominationId === nomination.id),
-      ),
-      filter,
-      seasons,
-      sessions: openSessions,
-      decisions: openDecisions,
-      nextDecisions: decisionPage?.next,
-      objections: objectionPage.items,
-      nextObjections: objectionPage.next,
-      unreached,
-      warnings: {
-        ...operation,
-        undelivered: [...undelivered.values()].flat(),
-        failuresCursor: query.get("failures"),
-        delayed: delayed.next !== undefined || query.has("delayed") ? delayed : undefined,
-      },
-      more: list.next === undefined ? undefined : deskUrl(query, list.next),
-      sheetHref: deskUrl(query, undefined).replace(routes.desk(), routes.deskSheet()),
-      first: cursor === undefined ? undefined : deskUrl(query, undefined),
-      notice: parseNotice(query.get("said")),
-      remindedBefore: earlierReminders,
-      bulkResult: { done: parseCount(query.get("done")), left: parseCount(query.get("left")) },
-    }),
-  );
+  return htmlReply(pageContext, DeskPage, {
+    now,
+    showsOverview,
+    pipeline,
+    groups: groupStalledRows([...recordedRows, ...(stalledCursor === undefined ? rows : [])]),
+    lateWork: listLateWork(otherWork, now),
+    hasMoreStalled:
+      objectionPage.next !== undefined ||
+      worstStalls?.next !== undefined ||
+      (list.next !== undefined && rows.at(-1)?.overdue === true),
+    moreStalled:
+      worstStalls?.next === undefined
+        ? undefined
+        : `${routes.desk()}?${new URLSearchParams({ stalled: worstStalls.next }).toString()}#stalled`,
+    rows: rows.filter(
+      ({ nomination, stall }) =>
+        !stall && !objections.some(({ nominationId }) => nominationId === nomination.id),
+    ),
+    filter,
+    seasons,
+    sessions: openSessions,
+    decisions: openDecisions,
+    nextDecisions: decisionPage?.next,
+    objections: objectionPage.items,
+    nextObjections: objectionPage.next,
+    unreached,
+    warnings: {
+      ...operation,
+      undelivered: [...undelivered.values()].flat(),
+      failuresCursor: query.get("failures"),
+      delayed: delayed.next !== undefined || query.has("delayed") ? delayed : undefined,
+    },
+    more: list.next === undefined ? undefined : deskUrl(query, list.next),
+    sheetHref: deskUrl(query, undefined).replace(routes.desk(), routes.deskSheet()),
+    first: cursor === undefined ? undefined : deskUrl(query, undefined),
+    notice: parseNotice(query.get("said")),
+    remindedBefore: earlierReminders,
+    bulkResult: { done: parseCount(query.get("done")), left: parseCount(query.get("left")) },
+  });
 }
 
 /** Counts exactly while one page holds every nomination, and otherwise as of the last sweep. */

@@ -6,7 +6,6 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { ActionList } from "../../platform/components/action-list.tsx";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { maxBulkSelection } from "../actions/bulk-action.rules.ts";
 import type { StalledRow } from "../actions/desk.rules.ts";
@@ -23,9 +22,9 @@ import { formatStallReason, stallMessages } from "../../work/stalls/stalls.messa
 import type { StallGroup } from "./stall-groups.rules.ts";
 import { PhoneLink } from "../../platform/components/phone-link.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly groups: readonly StallGroup[];
   /** Unanswered objections, oldest first. */
   readonly objections: readonly Objection[];
@@ -47,9 +46,10 @@ const bulkUrl = (rows: readonly StalledRow[]): string => {
 
 /** Renders the stalled nominations, one row per reason and holder, with the button that helps. */
 export const StalledSection = (props: Props) => {
-  const { pageContext, groups, objections, more } = props;
-  const messages = stallMessages[pageContext.language];
-  const deskText = deskMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { groups, objections, more } = props;
+  const messages = stallMessages[language];
+  const deskText = deskMessages[language];
   const objected = [...Map.groupBy(objections, ({ nominationId }) => nominationId).values()];
   const rows = groups.flat();
   const count = new Set([
@@ -64,7 +64,7 @@ export const StalledSection = (props: Props) => {
       {count > 0 && (
         <ol class="stalls">
           {objected.map((list, index) => (
-            <ObjectionRow pageContext={pageContext} objections={list} isPrimary={index === 0} />
+            <ObjectionRow objections={list} isPrimary={index === 0} />
           ))}
           {groups.map((group, index) => (
             <GroupRow {...props} group={group} isPrimary={objected.length + index === 0} />
@@ -87,14 +87,15 @@ export const StalledSection = (props: Props) => {
   );
 };
 
-type ObjectionRowProps = Pick<Props, "objections" | "pageContext"> & {
+type ObjectionRowProps = Pick<Props, "objections"> & {
   readonly isPrimary: boolean;
 };
 
-const ObjectionRow = ({ pageContext, objections, isPrimary }: ObjectionRowProps) => {
+const ObjectionRow = ({ objections, isPrimary }: ObjectionRowProps) => {
+  const { language } = usePageContext();
   const [first] = objections;
   if (!first) return null;
-  const messages = deskMessages[pageContext.language];
+  const messages = deskMessages[language];
   const { nominationId, nominee, at } = first;
   const href = routes.deskNominationObjections(nominationId);
   return (
@@ -111,7 +112,7 @@ const ObjectionRow = ({ pageContext, objections, isPrimary }: ObjectionRowProps)
       </p>
       <div class="help">
         <ActionList
-          actions={[{ text: stallMessages[pageContext.language].actions.objection, href }]}
+          actions={[{ text: stallMessages[language].actions.objection, href }]}
           about={nominee}
           isPrimary={isPrimary}
         />
@@ -123,8 +124,8 @@ const ObjectionRow = ({ pageContext, objections, isPrimary }: ObjectionRowProps)
 type GroupRowProps = Props & { readonly group: StallGroup; readonly isPrimary: boolean };
 
 const GroupRow = (props: GroupRowProps) => {
-  const { pageContext, group, isPrimary } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { group, isPrimary } = props;
   const messages = stallMessages[language];
   const [first] = group;
   const renderNominee = ({ nomination: { id, nominee, award, province } }: StalledRow) => (
@@ -188,7 +189,8 @@ const GroupRow = (props: GroupRowProps) => {
 
 /** In a group, the actions that concern one nomination give way to the bulk action page. */
 const listGroupActions = (props: GroupRowProps): readonly HelpAction[] => {
-  const { pageContext, group, groups, now } = props;
+  const { viewer, path } = usePageContext();
+  const { group, groups, now } = props;
   const [{ wait, stall }] = group;
   const voteKey = ({ work, nomination }: DossierWait) =>
     work?.group && `${work.group.key} ${nomination.clusterId}`;
@@ -201,8 +203,8 @@ const listGroupActions = (props: GroupRowProps): readonly HelpAction[] => {
     queueHead: queue
       .map(({ nomination }) => nomination)
       .toSorted((a, b) => a.since.localeCompare(b.since))[0],
-    isAdministrator: findViewerSeat(pageContext.viewer, ["administrator"]) !== undefined,
-    returnTo: pageContext.path,
+    isAdministrator: findViewerSeat(viewer, ["administrator"]) !== undefined,
+    returnTo: path,
     now,
   });
   const shared = actions.filter(({ href }) => !href?.startsWith(`${routes.desk()}/`));

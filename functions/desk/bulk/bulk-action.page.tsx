@@ -7,7 +7,7 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { ErrorSummary } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { reassignForm, SeatChoice } from "../actions/reassign.rules.ts";
@@ -21,7 +21,6 @@ import {
 import { bulkActionMessages } from "./bulk-action.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly chosen: readonly SelectedNomination[];
 
   /** Seats that can take all the selected reviews; undefined until reassignment is chosen. */
@@ -33,8 +32,8 @@ type Props = {
 
 /** Renders the bulk action page: the selected nominations by holder, and the choice of action. */
 export const BulkActionPage = (props: Props) => {
-  const { pageContext, chosen, formInput, form, isActMissing = false } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { chosen, formInput, form, isActMissing = false } = props;
   const messages = bulkActionMessages[language];
   const errors = isActMissing ? [{ field: "act", message: messages.errors.act }] : form.errors;
   const options = bulkActions.flatMap((act) => {
@@ -60,7 +59,7 @@ export const BulkActionPage = (props: Props) => {
   });
   const back = { href: routes.desk(), label: messages.back };
   return (
-    <Layout pageContext={pageContext} title={messages.title(chosen.length)} width="board">
+    <Layout title={messages.title(chosen.length)} width="board">
       <ErrorSummary errors={errors} />
       <PageHead title={messages.title(chosen.length)} lead={messages.lead} />
       <HoldersTable {...props} />
@@ -76,7 +75,6 @@ export const BulkActionPage = (props: Props) => {
           back={back}
         >
           <RadioGroup
-            language={language}
             name="act"
             label={messages.act}
             errors={errors}
@@ -92,8 +90,9 @@ export const BulkActionPage = (props: Props) => {
 /**
  * Renders the selected nominations grouped by holder, with the reminder each holder would receive.
  */
-const HoldersTable = ({ pageContext, chosen }: Props) => {
-  const messages = bulkActionMessages[pageContext.language];
+const HoldersTable = ({ chosen }: Props) => {
+  const { language } = usePageContext();
+  const messages = bulkActionMessages[language];
   const byHolder = Map.groupBy(chosen, ({ holder }) =>
     [holder.organisation, ...holder.people].join("\n"),
   );
@@ -115,7 +114,7 @@ const HoldersTable = ({ pageContext, chosen }: Props) => {
               {rows.map(({ nomination: { id, nominee, award } }) => (
                 <li>
                   <a href={routes.nomination(id)}>{labelNominee(nominee)}</a>
-                  <span class="facts">{getAward(award).name[pageContext.language]}</span>
+                  <span class="facts">{getAward(award).name[language]}</span>
                 </li>
               ))}
             </ul>

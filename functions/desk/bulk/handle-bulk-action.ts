@@ -62,20 +62,14 @@ export async function handleBulkAction(
   const act = parseBulkAction(form.get("act"));
   const choices = act === "reassign" ? await loadCommonSeats(deps, chosen) : undefined;
   const parsed = reassignForm(pageContext.language, choices ?? []).parse(form);
-  const props = {
-    pageContext,
-    chosen,
-
-    choices,
-    formInput: { act },
-    form: { ...parsed, errors: [] },
-  };
-  if (method === "GET") return htmlReply(BulkActionPage(props));
-  if (!act) return htmlReply(BulkActionPage({ ...props, isActMissing: true }), 422);
+  const props = { chosen, choices, formInput: { act }, form: { ...parsed, errors: [] } };
+  if (method === "GET") return htmlReply(pageContext, BulkActionPage, props);
+  if (!act) return htmlReply(pageContext, BulkActionPage, { ...props, isActMissing: true }, 422);
   // Eligible seats are loaded only once reassignment is chosen, so show the form again with them.
-  if (choices && !form.has("to")) return htmlReply(BulkActionPage(props));
+  if (choices && !form.has("to")) return htmlReply(pageContext, BulkActionPage, props);
   const reassignment = choices && toReassignment(parsed, choices);
-  if (choices && !reassignment) return htmlReply(BulkActionPage({ ...props, form: parsed }), 422);
+  if (choices && !reassignment)
+    return htmlReply(pageContext, BulkActionPage, { ...props, form: parsed }, 422);
 
   // Skip nominations that changed after the page was shown, which makes a duplicate submission
   // harmless.

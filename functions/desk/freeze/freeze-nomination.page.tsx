@@ -5,9 +5,10 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FreezeFacts } from "../../nominations/dossier-view/freeze-facts.page.tsx";
 import { activeFreeze } from "../../nominations/eligibility/freeze.rules.ts";
 import type { freezeForm } from "./freeze-form.rules.ts";
@@ -15,7 +16,6 @@ import { freezeFormMessages } from "./freeze.messages.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   /** Name of the person who froze the nomination, if it is frozen. */
   readonly markedBy: string;
@@ -29,7 +29,8 @@ type Props = {
  * shows the current state.
  */
 export const FreezeNominationPage = (props: Props) => {
-  const { pageContext, nomination, form, stale } = props;
+  const pageContext = usePageContext();
+  const { nomination, form, stale } = props;
   const { language } = pageContext;
   const messages = freezeFormMessages[language];
   const nominationPath = routes.nomination(nomination.id);
@@ -37,7 +38,7 @@ export const FreezeNominationPage = (props: Props) => {
   if (nomination.state === "closed" || nomination.state === "draft") {
     const { title, next } = messages.stale[nomination.state];
     return (
-      <Layout pageContext={pageContext} title={title}>
+      <Layout title={title}>
         <PageHead title={title} caption={over} lead={next} />
         {stale && <UnsavedInput form={stale} />}
         <ButtonLink href={nominationPath}>{messages.back}</ButtonLink>
@@ -49,7 +50,7 @@ export const FreezeNominationPage = (props: Props) => {
   const { title, lead } = messages.pages[act];
   const staleNotice = messages.stale[frozen ? "frozen" : "free"];
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <FormProblems form={form} />
       {stale && (
         <Notice kind="warning" title={staleNotice.title}>

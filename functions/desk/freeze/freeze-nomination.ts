@@ -31,6 +31,7 @@ import { freezeForm, toFreezeAction } from "./freeze-form.rules.ts";
 import type { FreezeActionName } from "./freeze.rules.ts";
 import { saveFreezeAction } from "./mark-freeze.ts";
 import { sendDigestToHolders } from "../../work/digest/send-digest.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 
 type FreezePageProps = Omit<Parameters<typeof FreezeNominationPage>[0], "markedBy">;
 
@@ -59,11 +60,11 @@ export async function freezeNomination(
   const formFor = (act: FreezeActionName) =>
     freezeForm(pageContext.language, act, toLocalDate(deps.clock.now()));
   const propsOf = (current: Nomination) => ({
-    pageContext,
     nomination: current,
     form: formFor(activeFreeze(current) ? "lift" : "freeze").blank(),
   });
-  if (method === "GET") return showFreezePage(deps, propsOf(nomination), isInProgress ? 200 : 409);
+  if (method === "GET")
+    return showFreezePage(deps, pageContext, propsOf(nomination), isInProgress ? 200 : 409);
 
   const act = parseAction(form);
   const eventsShown = parseShownEventCount(form);
@@ -72,8 +73,8 @@ export async function freezeNomination(
     // If the freeze state has changed, report that instead of the validation errors.
     const stale = (act === "lift") !== (nomination.frozen !== undefined);
     return stale || !isInProgress
-      ? showFreezePage(deps, { ...propsOf(nomination), stale: parsed }, 409)
-      : showFreezePage(deps, { pageContext, nomination, form: parsed }, 422);
+      ? showFreezePage(deps, pageContext, { ...propsOf(nomination), stale: parsed }, 409)
+      : showFreezePage(deps, pageContext, { nomination, form: parsed }, 422);
   }
   const result = await saveFreezeAction(deps, {
     nominationId: nomination.id,
@@ -84,7 +85,7 @@ export async function freezeNomination(
       buildFreezeEmails(deps, act, updated, stage, String(eventsShown)),
   });
   if (result.outcome === "stale" || result.outcome === "not-under-way") {
-    return showFreezePage(deps, { ...propsOf(result.nomination), stale: parsed }, 409);
+    return showFreezePage(deps, pageContext, { ...propsOf(result.nomination), stale: parsed }, 409);
   }
   if (act === "lift") await alignSignatureDeadline(deps, nomination.decisionId);
   if (act === "lift" && result.stage?.kind === "review")
@@ -97,13 +98,16 @@ const noticeUrl = ({ id }: Nomination, act: FreezeActionName): string =>
 
 const showFreezePage = async (
   deps: Pick<Deps, "registry">,
+  pageContext: PageContext,
   facts: FreezePageProps,
   status: number,
 ): Promise<Reply> => {
   const { frozen } = facts.nomination;
   const frozenBy = frozen && (await deps.registry.findPerson(frozen.by));
   return htmlReply(
-    FreezeNominationPage({ ...facts, markedBy: frozenBy?.name ?? frozen?.by ?? "" }),
+    pageContext,
+    FreezeNominationPage,
+    { ...facts, markedBy: frozenBy?.name ?? frozen?.by ?? "" },
     status,
   );
 };

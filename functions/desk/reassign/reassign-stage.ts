@@ -39,14 +39,14 @@ export async function reassignStage(
     const unsaved = reassignForm(language, []).parse(form);
     const { back: label, changed: lead } = reassignMessages[language];
     const back = { href: routes.desk(), label };
-    return htmlReply(UnsavedInputPage({ pageContext, form: unsaved, lead, back }), 409);
+    return htmlReply(pageContext, UnsavedInputPage, { form: unsaved, lead, back }, 409);
   }
   if (!stage || stage.answer || !canReassignStage(nomination))
     throw new IllegalMove(`Nomination ${nomination.id} has no open review to reassign`);
 
   const choices = await loadReassignmentChoices(deps, nomination, stage.stage);
   const holderOrganisation = await deps.registry.findOrganisation(stage.holder.organisationId);
-  const props = { pageContext, nomination, holder: holderOrganisation?.name ?? "" };
+  const props = { nomination, holder: holderOrganisation?.name ?? "" };
   return serveForm(request, {
     form: reassignForm(language, choices),
     render: (state) => ReassignPage({ ...props, form: state }),

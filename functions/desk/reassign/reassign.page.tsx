@@ -2,7 +2,8 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { reassignForm } from "../actions/reassign.rules.ts";
@@ -11,18 +12,18 @@ import { nominationFormId } from "../../nominations/routing/desk-actions.rules.t
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly holder: string;
   readonly form: StateOf<typeof reassignForm>;
 };
 
 /** Renders the form that reassigns a review to another seat. */
-export const ReassignPage = ({ pageContext, nomination, holder, form }: Props) => {
+export const ReassignPage = ({ nomination, holder, form }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reassignMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead
         title={messages.title}

@@ -4,14 +4,13 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { dossierMessages } from "../../nominations/dossier/dossier.messages.ts";
 import { nominationMessages } from "../../nominations/dossier/nomination.messages.ts";
 import { withdrawMessages } from "./withdraw.messages.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   /**
    * Why it cannot be withdrawn: it has ended, is between stages, or its decision has been signed.
@@ -23,8 +22,8 @@ type Props = {
  * Renders the confirmation for withdrawing a nomination or discarding a draft, or the reason why
  * that is not possible.
  */
-export const WithdrawNominationPage = ({ pageContext, nomination, blocker }: Props) => {
-  const { language } = pageContext;
+export const WithdrawNominationPage = ({ nomination, blocker }: Props) => {
+  const { language } = usePageContext();
   const messages = withdrawMessages[language];
   const nominationPath = routes.nomination(nomination.id);
   const over = `${labelNominee(nomination.nominee)} · ${getAward(nomination.award).name[language]}`;
@@ -32,7 +31,7 @@ export const WithdrawNominationPage = ({ pageContext, nomination, blocker }: Pro
     const { title, next } = messages.blockers[blocker];
     const lead = next ?? nominationMessages[language].ended[nomination.ending ?? "lapsed"];
     return (
-      <Layout pageContext={pageContext} title={title}>
+      <Layout title={title}>
         <PageHead title={title} caption={over} lead={lead} />
         <ButtonLink href={nominationPath}>{dossierMessages[language].back}</ButtonLink>
       </Layout>
@@ -41,7 +40,7 @@ export const WithdrawNominationPage = ({ pageContext, nomination, blocker }: Pro
   const isDraft = nomination.state === "draft";
   const title = isDraft ? messages.discardTitle : messages.withdrawTitle;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead
         title={title}
         caption={over}

@@ -47,13 +47,15 @@ export async function withdrawNomination(
     if (nomination.state !== "closed") {
       const blocker = isSigned(await findActiveDecision(deps, nomination)) ? "signed" : undefined;
       return htmlReply(
-        WithdrawNominationPage({ pageContext, nomination, blocker }),
+        pageContext,
+        WithdrawNominationPage,
+        { nomination, blocker },
         blocker ? 409 : 200,
       );
     }
     return nomination.ending === "withdrawn"
       ? seeOther(nominationPath)
-      : htmlReply(WithdrawNominationPage({ pageContext, nomination, blocker: "closed" }), 409);
+      : htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker: "closed" }, 409);
   }
   const result = await withdrawDossier(deps, nomination.id, seat);
   switch (result.outcome) {
@@ -64,11 +66,9 @@ export async function withdrawNomination(
     case "moving":
     case "signed":
       return htmlReply(
-        WithdrawNominationPage({
-          pageContext,
-          nomination: result.nomination,
-          blocker: result.outcome,
-        }),
+        pageContext,
+        WithdrawNominationPage,
+        { nomination: result.nomination, blocker: result.outcome },
         409,
       );
   }

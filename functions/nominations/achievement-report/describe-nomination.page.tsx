@@ -7,7 +7,7 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { CheckboxGroup } from "../../platform/components/forms/choices.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import {
   ConfirmedTextNotice,
   DoubtNotice,
@@ -24,7 +24,6 @@ import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/
 import { meritMessages } from "../report-content/merit.messages.ts";
 
 type Props = ReportFieldsProps & {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly editable: readonly DetailField[];
   readonly doubts: readonly Doubt[];
@@ -40,8 +39,8 @@ type Props = ReportFieldsProps & {
 
 /** Renders the form for one part of the achievement report. Each part is saved separately. */
 export const DescribeNominationPage = (props: Props) => {
-  const { pageContext, nomination, editable, form, doubts, part, parts } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, editable, form, doubts, part, parts } = props;
   const messages = describeMessages[language];
   const title = messages.parts[part];
   const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
@@ -51,7 +50,7 @@ export const DescribeNominationPage = (props: Props) => {
   const step = isMeritOnly ? "" : `${messages.step(parts.indexOf(part) + 1, parts.length)} · `;
   const action = routes.nominationDetails(nomination.id);
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <FormProblems form={form} />
       <PageHead
         title={title}
@@ -62,13 +61,13 @@ export const DescribeNominationPage = (props: Props) => {
       />
       <ReturnReasonsNotice reasons={reasons} />
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />
-      <DoubtNotice language={language} doubts={doubts} />
+      <DoubtNotice doubts={doubts} />
       {props.isPrefilled && <p>{messages.carried}</p>}
       <Form form={form} action={action} draftChoices>
         <input type="hidden" name="part" value={part} />
         <input type="hidden" name="seen" value={props.seen} />
         {part === "text" && <FormFields form={form} />}
-        {part === "figures" && <ReportFigures {...props} language={language} />}
+        {part === "figures" && <ReportFigures {...props} />}
         {part === "awards" && (
           <>
             {editable.includes("nomineeName") ? (
@@ -96,18 +95,21 @@ export const DescribeNominationPage = (props: Props) => {
   );
 };
 
-const nameLabel = ({ pageContext: { language }, nomination }: Props) =>
-  detailFieldLabel("nomineeName", nomination.nominee, language);
+const nameLabel = ({ nomination }: Props) => {
+  const { language } = usePageContext();
+  return detailFieldLabel("nomineeName", nomination.nominee, language);
+};
 
 const FixedName = (props: Props) => (
   <>
     <SummaryList rows={[{ label: nameLabel(props), value: props.nomination.nominee.name }]} />
-    <p class="hint">{describeMessages[props.pageContext.language].nameFixed}</p>
+    <p class="hint">{describeMessages[usePageContext().language].nameFixed}</p>
   </>
 );
 
 /** Awards are only ticked here. A new one is added in the form whose entries can be confirmed. */
-const EarlierAwards = ({ pageContext: { language }, form, nomination, registryAwards }: Props) => {
+const EarlierAwards = ({ form, nomination, registryAwards }: Props) => {
+  const { language } = usePageContext();
   const messages = describeMessages[language];
   const { confirmed, entered, recorded } = registryAwards;
   const ticked = (form.input.get("earlierAwards") ?? "").split("\n").filter((line) => line !== "");
@@ -129,7 +131,6 @@ const EarlierAwards = ({ pageContext: { language }, form, nomination, registryAw
       </p>
       {confirmed.length > 0 && (
         <CheckboxGroup
-          language={language}
           name="award"
           label={messages.confirmed}
           values={ticked}
@@ -138,7 +139,6 @@ const EarlierAwards = ({ pageContext: { language }, form, nomination, registryAw
       )}
       {recorded.length > 0 && (
         <CheckboxGroup
-          language={language}
           name="recordedAward"
           label={messages.recorded}
           values={ticked}
@@ -147,7 +147,6 @@ const EarlierAwards = ({ pageContext: { language }, form, nomination, registryAw
       )}
       {declared.length > 0 && (
         <CheckboxGroup
-          language={language}
           name="earlierAwards"
           label={messages.declared}
           values={ticked}

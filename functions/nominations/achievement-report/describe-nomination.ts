@@ -213,8 +213,9 @@ const showForm = async (
     })),
   ];
   return htmlReply(
-    DescribeNominationPage({
-      pageContext,
+    pageContext,
+    DescribeNominationPage,
+    {
       nomination,
       outline,
       part,
@@ -237,7 +238,7 @@ const showForm = async (
         await withRecentReads(deps.clock, deps.registry.listLegalChanges),
       ),
       registryAwards,
-    }),
+    },
     method === "POST" ? 422 : 200,
   );
 };

@@ -5,6 +5,7 @@ import type {
 import type { Language } from "../../../schemas/primitives.ts";
 import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
 import { TextField } from "../../platform/components/forms/field.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatFigure, parseNumber, reportNumberField } from "../../platform/pure/number-input.ts";
 import { describeMessages } from "../report-content/describe.messages.ts";
 import { figureFieldName, parseReportedFigures } from "../report-content/reported-figures.rules.ts";
@@ -17,14 +18,15 @@ export type ReportFieldsProps = {
   readonly form: FormState;
 };
 
-type Props = ReportFieldsProps & { readonly language: Language };
+type Props = ReportFieldsProps;
 
 /**
  * Renders each figure's fields for the report year and the year before, with the change or the
  * reason for asking.
  */
 export const ReportFigures = (props: Props) => {
-  const { language, outline, answers } = props;
+  const { language } = usePageContext();
+  const { outline, answers } = props;
   return parseReportedFigures(outline, answers.figures).map(({ figure, change }) => (
     <fieldset class="field" aria-describedby={figure.tieBreakHint && `${figure.key}-why`}>
       <legend>
@@ -74,16 +76,18 @@ const formatParsedValue = (
     : undefined;
 };
 
-const YearField = ({ language, answers, form, figure, year }: YearProps) => (
-  <TextField
-    language={language}
-    name={figureFieldName(figure.key, year)}
-    label={describeMessages[language].ofYear(year === "now" ? answers.year : answers.year - 1)}
-    value={answers.figures[figure.key]?.[year]}
-    understood={formatParsedValue(answers.figures[figure.key]?.[year] ?? "", figure, language)}
-    errors={form.errors}
-    width="short"
-    inputmode={figure.money ? "decimal" : "numeric"}
-    maxlength={60}
-  />
-);
+const YearField = ({ answers, form, figure, year }: YearProps) => {
+  const { language } = usePageContext();
+  return (
+    <TextField
+      name={figureFieldName(figure.key, year)}
+      label={describeMessages[language].ofYear(year === "now" ? answers.year : answers.year - 1)}
+      value={answers.figures[figure.key]?.[year]}
+      understood={formatParsedValue(answers.figures[figure.key]?.[year] ?? "", figure, language)}
+      errors={form.errors}
+      width="short"
+      inputmode={figure.money ? "decimal" : "numeric"}
+      maxlength={60}
+    />
+  );
+};

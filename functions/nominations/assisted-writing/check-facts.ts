@@ -58,7 +58,6 @@ export async function handleFactConfirmation(
   const definition = factsForm(pageContext.language);
   const pageProps = {
     form: definition.blank(),
-    pageContext,
     nomination,
     facts,
     filesUrl,
@@ -67,7 +66,7 @@ export async function handleFactConfirmation(
     files: currentFiles(files),
   };
   if (!isEditable(nomination))
-    return htmlReply(ConfirmFactsPage({ ...pageProps, notice: "sealed" }));
+    return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "sealed" });
   const notice = method === "GET" ? chooseNotice(facts, query.has("said")) : undefined;
   return serveForm(request, {
     form: definition,
@@ -108,13 +107,13 @@ export async function handleFactConfirmation(
         };
       });
       if (changed.outcome === "sealed")
-        return htmlReply(ConfirmFactsPage({ ...pageProps, notice: "sealed" }));
+        return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "sealed" });
       await notifyWriter(deps, changed.nomination, person);
       const stale = answers.some(
         ({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen,
       );
       return stale
-        ? htmlReply(ConfirmFactsPage({ ...pageProps, notice: "changed" }), 409)
+        ? htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "changed" }, 409)
         : `${pagePathname(pageContext)}?said=yes`;
     },
   });

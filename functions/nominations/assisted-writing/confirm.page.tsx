@@ -8,7 +8,7 @@ import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { ConfirmableFact } from "../report-content/writing.rules.ts";
 import { writingMessages } from "../report-content/writing.messages.ts";
 import { confirmMessages } from "./confirm.messages.ts";
@@ -17,7 +17,6 @@ import { Form, FormField, FormProblems } from "../../platform/forms/form.page.ts
 import type { FormState } from "../../platform/forms/form.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
   readonly writer: string;
@@ -35,12 +34,12 @@ type Props = {
  * dispute.
  */
 export const ConfirmFactsPage = (props: Props) => {
-  const { pageContext, nomination, unit, writer, facts, form, notice } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, unit, writer, facts, form, notice } = props;
   const messages = confirmMessages[language];
   const canAnswer = notice !== "sealed" && facts.some(({ state }) => state !== "confirmed");
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <StatusNotice {...props} />
       <PageHead
@@ -62,7 +61,8 @@ export const ConfirmFactsPage = (props: Props) => {
   );
 };
 
-const StatusNotice = ({ pageContext: { language, postedForm }, notice, writer }: Props) => {
+const StatusNotice = ({ notice, writer }: Props) => {
+  const { language, postedForm } = usePageContext();
   const messages = confirmMessages[language];
   switch (notice) {
     case undefined:
@@ -86,14 +86,8 @@ const StatusNotice = ({ pageContext: { language, postedForm }, notice, writer }:
   }
 };
 
-const FactValue = ({
-  pageContext,
-  nomination,
-  files,
-  filesUrl,
-  name,
-}: Props & { readonly name: FactName }) => {
-  const { language } = pageContext;
+const FactValue = ({ nomination, files, filesUrl, name }: Props & { readonly name: FactName }) => {
+  const { language } = usePageContext();
   const { nominee, award } = nomination;
   const messages = confirmMessages[language];
   if (name === "papers") {
@@ -119,7 +113,8 @@ type FactChoiceProps = Props & {
   readonly fact: ConfirmableFact;
 };
 
-const FactChoice = ({ pageContext: { language }, fact, form }: FactChoiceProps) => {
+const FactChoice = ({ fact, form }: FactChoiceProps) => {
+  const { language } = usePageContext();
   const messages = confirmMessages[language];
   const { name, state, digest, wrong } = fact;
   if (state === "confirmed") return <StateTag shape="tick" text={messages.confirmed} />;

@@ -4,7 +4,6 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import {
   type ChecklistEntryState,
   countMissingDocuments,
@@ -32,7 +31,6 @@ export type UploadPageInfo = {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly pageInfo: UploadPageInfo;
   readonly slots: readonly SlotEntry[];
   readonly forms: readonly SlotUploadForm[];
@@ -46,8 +44,8 @@ type Props = {
  * Renders the upload page: each document slot with its files, and what is missing or was refused.
  */
 export const CollectFilesPage = (props: Props) => {
-  const { pageContext, pageInfo, uploadStatus, refresh, removed } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { pageInfo, uploadStatus, refresh, removed } = props;
   const messages = filesMessages[language];
   const missing = countMissingDocuments(props.slots);
   const toFix = props.slots.filter(
@@ -56,7 +54,6 @@ export const CollectFilesPage = (props: Props) => {
   const pending = uploadStatus !== undefined && uploadStatus.outcome !== "received";
   return (
     <Layout
-      pageContext={pageContext}
       title={messages.title}
       script="upload"
       {...(refresh !== undefined && { refresh: { seconds: 2, to: refresh } })}
@@ -75,7 +72,7 @@ export const CollectFilesPage = (props: Props) => {
                 : messages.complete}
         </strong>
       </p>
-      <UploadExpiryNote language={language} />
+      <UploadExpiryNote />
       {props.slots.map((entry) => (
         <SlotSection {...props} entry={entry} />
       ))}
@@ -92,8 +89,8 @@ export const CollectFilesPage = (props: Props) => {
 };
 
 const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry }) => {
-  const { pageContext, pageInfo, forms, uploadStatus } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { pageInfo, forms, uploadStatus } = props;
   const { slot, files } = entry;
   const confirmed = files[0]?.confirmed;
   // Hide the forms while a file is being checked: the page reloads itself and would lose the
@@ -110,12 +107,7 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
           checking={uploadStatus?.outcome === "checking" && uploadStatus.slot === slot}
         />
       </div>
-      <SlotFiles
-        pageContext={pageContext}
-        uploadUrl={pageInfo.uploadUrl}
-        entry={entry}
-        forms={slotForms}
-      />
+      <SlotFiles uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />
       {isGeneratedSlot(slot) && files.length === 0 && pageInfo.report !== undefined && (
         <p>
           <a href={pageInfo.report.href}>{pageInfo.report.label}</a>
@@ -134,14 +126,7 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
           )}
         </p>
       )}
-      {slotForms && (
-        <SlotUploads
-          language={language}
-          uploadUrl={pageInfo.uploadUrl}
-          entry={entry}
-          forms={slotForms}
-        />
-      )}
+      {slotForms && <SlotUploads uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />}
     </section>
   );
 };

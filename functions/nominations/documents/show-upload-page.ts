@@ -27,19 +27,16 @@ export async function showUploadPage(
 ): Promise<Reply> {
   const { pageInfo, files, slots } = uploadTarget;
   const uploadStatus = getUploadStatus(query, files);
-  return htmlReply(
-    CollectFilesPage({
-      pageContext,
-      pageInfo,
-      slots,
-      uploadStatus,
-      forms: await signUploadForms(deps, uploadTarget, query.get("replace")),
-      ...(uploadStatus?.outcome === "checking" && {
-        refresh: `${pageInfo.uploadUrl}?${uploadStatus.nextQuery}`,
-      }),
-      removed: query.get("said") === "removed",
+  return htmlReply(pageContext, CollectFilesPage, {
+    pageInfo,
+    slots,
+    uploadStatus,
+    forms: await signUploadForms(deps, uploadTarget, query.get("replace")),
+    ...(uploadStatus?.outcome === "checking" && {
+      refresh: `${pageInfo.uploadUrl}?${uploadStatus.nextQuery}`,
     }),
-  );
+    removed: query.get("said") === "removed",
+  });
 }
 
 /**

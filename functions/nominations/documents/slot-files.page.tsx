@@ -3,7 +3,7 @@ import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { UploadForm } from "../../platform/components/forms/upload-form.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { RefusedFile, SlotEntry } from "../dossier/checklist.rules.ts";
 import { ReturnReasonsNotice } from "../dossier-view/dossier-parts.page.tsx";
 import { filesMessages } from "../files/files.messages.ts";
@@ -12,7 +12,6 @@ import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 import { isDisplayablePhoto } from "../files/files.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   /** URL of the upload page, and base URL of its files. */
   readonly uploadUrl: string;
   readonly entry: SlotEntry;
@@ -22,12 +21,12 @@ type Props = {
 
 /** Renders a slot's files, its refused uploads with their reasons, and any return reasons. */
 export const SlotFiles = (props: Props) => {
-  const { pageContext, uploadUrl, entry } = props;
+  const { uploadUrl, entry } = props;
   return (
     <>
       <ReturnReasonsNotice reasons={entry.reasons} />
       {entry.refused.map((file) => (
-        <RefusalNotice pageContext={pageContext} uploadUrl={uploadUrl} file={file} />
+        <RefusalNotice uploadUrl={uploadUrl} file={file} />
       ))}
       {entry.files.length > 0 && (
         <FileList>
@@ -40,21 +39,15 @@ export const SlotFiles = (props: Props) => {
   );
 };
 
-const PageRow = ({
-  pageContext,
-  uploadUrl,
-  entry,
-  forms,
-  file,
-}: Props & { readonly file: AcceptedFile }) => {
-  const { language } = pageContext;
+const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: AcceptedFile }) => {
+  const { language } = usePageContext();
   const messages = filesMessages[language];
   const count = entry.files.length;
   const number = entry.files.indexOf(file) + 1;
   const isPage =
     !entry.several && entry.files.every(({ mediaType }) => mediaType.startsWith("image/"));
   const replacement = forms?.find(({ replaces }) => replaces === file.id);
-  const row = { pageContext, uploadUrl, file };
+  const row = { uploadUrl, file };
   return (
     <FileRow
       id={file.id}
@@ -87,7 +80,6 @@ const PageRow = ({
       </div>
       {replacement && (
         <UploadForm
-          language={language}
           name="replacement"
           label={messages.chooseReplacement(file.name)}
           form={replacement.form}
@@ -128,13 +120,12 @@ const MoveButton = ({
 );
 
 type FileActionProps = {
-  readonly pageContext: PageContext;
   readonly uploadUrl: string;
   readonly file: { readonly id: string; readonly name: string };
 };
 
 const RefusalNotice = ({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) => {
-  const { language } = props.pageContext;
+  const { language } = usePageContext();
   const { why, next } = describeFileRefusal(file.reason, language, file.details);
   return (
     <Notice kind="problem" title={filesMessages[language].refused(file.name)}>

@@ -1,10 +1,10 @@
 import { type Slot, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { maxFilesPerDossier } from "../../../schemas/files/dossier.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import {
   type PresignedUploadForm,
   UploadForm,
 } from "../../platform/components/forms/upload-form.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { filesMessages } from "../files/files.messages.ts";
 import { maxFilesInSlot } from "../files/pages.rules.ts";
@@ -19,7 +19,6 @@ export type SlotUploadForm = {
 };
 
 type Props = {
-  readonly language: Language;
   readonly uploadUrl: string;
   readonly entry: SlotEntry;
   readonly forms: readonly SlotUploadForm[];
@@ -27,7 +26,8 @@ type Props = {
 
 /** Renders the upload forms below a slot's files: replace the whole document, and add pages. */
 export const SlotUploads = (props: Props) => {
-  const { language, uploadUrl, entry, forms } = props;
+  const { language } = usePageContext();
+  const { uploadUrl, entry, forms } = props;
   const { slot, files, several } = entry;
   const messages = filesMessages[language];
   const replace = forms.find(({ replaces }) => replaces === "all");
@@ -37,7 +37,6 @@ export const SlotUploads = (props: Props) => {
         <>
           <p class="hint">{messages.replaceAllHint(files.length)}</p>
           <SlotUpload
-            language={language}
             name={`${slot}-all`}
             label={messages.chooseReplacement(slots[slot][language])}
             target={replace}
@@ -62,12 +61,8 @@ export const SlotUploads = (props: Props) => {
  * Collapsed when the slot is complete, so that missing documents are easy to spot. Stays open after
  * a photo, which often has a next page.
  */
-const AddFiles = ({
-  language,
-  entry,
-  forms,
-  collapsed,
-}: Props & { readonly collapsed: boolean }) => {
+const AddFiles = ({ entry, forms, collapsed }: Props & { readonly collapsed: boolean }) => {
+  const { language } = usePageContext();
   const { slot, files, several, state } = entry;
   const messages = filesMessages[language];
   const target = forms.find(({ replaces }) => replaces === undefined);
@@ -84,7 +79,6 @@ const AddFiles = ({
   const add = several ? messages.more : messages.addPage;
   const form = (
     <SlotUpload
-      language={language}
       name={slot}
       label={messages.choose(slots[slot][language])}
       target={target}
@@ -102,20 +96,17 @@ const AddFiles = ({
 };
 
 type SlotUploadProps = {
-  readonly language: Language;
   readonly name: string;
   readonly label: string;
   readonly target: SlotUploadForm;
   readonly submitLabel: string;
 };
 
-const SlotUpload = ({ target, ...props }: SlotUploadProps) => (
-  <UploadForm
-    {...props}
-    form={target.form}
-    several={{
-      max: target.capacity,
-      tooMany: filesMessages[props.language].tooMany(target.capacity),
-    }}
-  />
-);
+const SlotUpload = ({ target, ...props }: SlotUploadProps) => {
+  const { language } = usePageContext();
+  const several = {
+    max: target.capacity,
+    tooMany: filesMessages[language].tooMany(target.capacity),
+  };
+  return <UploadForm {...props} form={target.form} several={several} />;
+};

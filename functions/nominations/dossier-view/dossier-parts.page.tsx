@@ -47,25 +47,25 @@ export const ConfirmedTextNotice = ({
 
 /** Renders warnings about doubtful citations and figures; nothing if there are none. */
 export const DoubtNotice = ({
-  language,
   doubts,
-  next = describeMessages[language].doubtsNext,
+  next,
 }: {
-  readonly language: Language;
   readonly doubts: readonly Doubt[];
   /** The advice below the warnings. Defaults to the advice for the dossier's author. */
   readonly next?: string;
-}) =>
-  doubts.length === 0 ? null : (
+}) => {
+  const { language } = usePageContext();
+  return doubts.length === 0 ? null : (
     <Notice kind="warning" title={describeMessages[language].doubtsTitle}>
       <ul>
         {doubts.map((doubt) => (
           <li>{formatDoubt(doubt, language)}</li>
         ))}
       </ul>
-      <p>{next}</p>
+      <p>{next ?? describeMessages[language].doubtsNext}</p>
     </Notice>
   );
+};
 
 /** Returns the name of a file's slot, with "2/3" when the slot holds several files. */
 const slotLabel = (

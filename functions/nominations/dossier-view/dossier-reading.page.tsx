@@ -31,7 +31,6 @@ import { formatAwardHistory } from "../eligibility/past-awards.rules.ts";
 import { SummaryCard } from "../evidence/summary-card.page.tsx";
 
 type Props = {
-  readonly language: Language;
   readonly award: Nomination["award"];
   readonly nomination: Nomination | undefined;
   readonly dossier: DossierVersion | undefined;
@@ -51,13 +50,13 @@ type Props = {
 
 /** Renders a dossier for a reviewer or voter: the summary, the typed report, then everything else folded. */
 export const DossierReading = (props: Props) => {
-  const { language, nomination, dossier, files, at, scores, pledge, history } = props;
+  const { language } = usePageContext();
+  const { nomination, dossier, files, at, scores, pledge, history } = props;
   const messages = reviewMessages[language];
   const { achievements = "", earlierAwards = "" } = dossier ?? {};
   return (
     <>
       <SummaryCard
-        language={language}
         merit={props.merit}
         scores={scores}
         appraisedScore={nomination?.appraisedScore}
@@ -73,8 +72,8 @@ export const DossierReading = (props: Props) => {
           </p>
         ))}
         <AchievementsFold text={achievements} />
-        {nomination && <SubmissionFold language={language} nomination={nomination} at={at} />}
-        <DocumentFolds language={language} files={files} at={at} />
+        {nomination && <SubmissionFold nomination={nomination} at={at} />}
+        <DocumentFolds files={files} at={at} />
         {scores && (
           <Fold
             title={getScaleMessages(language, props.award).tableTitle}
@@ -152,43 +151,42 @@ const ReportPart = ({ text }: { readonly text: string }) => {
 };
 
 /** Renders one fold per document, in which its files can be read. */
-export const DocumentFolds = ({
-  language,
-  files,
-  at,
-}: Pick<Props, "at" | "files" | "language">) => (
-  <>
-    {files.length === 0 && <p>{reviewMessages[language].noFiles}</p>}
-    {slotNames.map((slot) => {
-      const pages = files.filter((file) => file.slot === slot);
-      const title = slots[slot][language];
-      return pages.length === 0 ? null : (
-        <Fold title={title} result={describeFiles(pages, language)}>
-          <FileList>
-            {pages.map((file, index) => (
-              <FileRow
-                name={file.name}
-                href={`${at}/${file.id}`}
-                slot={pages.length > 1 ? `${title} (${index + 1}/${pages.length})` : undefined}
-                bytes={file.size}
-                pages={file.pages ?? undefined}
-                newTab
-              >
-                {file.type !== "heic" && (
-                  <Viewer
-                    href={`${at}/${file.id}`}
-                    title={`${title} ${index + 1}: ${file.name}`}
-                    isPdf={file.type === "pdf"}
-                  />
-                )}
-              </FileRow>
-            ))}
-          </FileList>
-        </Fold>
-      );
-    })}
-  </>
-);
+export const DocumentFolds = ({ files, at }: Pick<Props, "at" | "files">) => {
+  const { language } = usePageContext();
+  return (
+    <>
+      {files.length === 0 && <p>{reviewMessages[language].noFiles}</p>}
+      {slotNames.map((slot) => {
+        const pages = files.filter((file) => file.slot === slot);
+        const title = slots[slot][language];
+        return pages.length === 0 ? null : (
+          <Fold title={title} result={describeFiles(pages, language)}>
+            <FileList>
+              {pages.map((file, index) => (
+                <FileRow
+                  name={file.name}
+                  href={`${at}/${file.id}`}
+                  slot={pages.length > 1 ? `${title} (${index + 1}/${pages.length})` : undefined}
+                  bytes={file.size}
+                  pages={file.pages ?? undefined}
+                  newTab
+                >
+                  {file.type !== "heic" && (
+                    <Viewer
+                      href={`${at}/${file.id}`}
+                      title={`${title} ${index + 1}: ${file.name}`}
+                      isPdf={file.type === "pdf"}
+                    />
+                  )}
+                </FileRow>
+              ))}
+            </FileList>
+          </Fold>
+        );
+      })}
+    </>
+  );
+};
 
 const describeFiles = (files: readonly AcceptedFile[], language: Language): string => {
   const [file] = files;
@@ -198,10 +196,11 @@ const describeFiles = (files: readonly AcceptedFile[], language: Language): stri
   return file.pages === null ? "PDF" : `PDF, ${uiMessages[language].pages(file.pages)}`;
 };
 
-type SubmissionProps = Pick<Props, "at" | "language"> & { readonly nomination: Nomination };
+type SubmissionProps = Pick<Props, "at"> & { readonly nomination: Nomination };
 
 /** Renders the province's submission and its minutes as a fold, or the notice that it is missing. */
-export const SubmissionFold = ({ language, nomination, at }: SubmissionProps) => {
+export const SubmissionFold = ({ nomination, at }: SubmissionProps) => {
+  const { language } = usePageContext();
   const messages = submissionFactMessages[language];
   const submission = nomination.provinceSubmission;
   if (!submission) return <ProvinceSubmissionFiles nomination={nomination} at={at} />;

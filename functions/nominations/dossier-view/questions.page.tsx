@@ -1,5 +1,4 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { OfficeConsultation } from "../consultation/offices.rules.ts";
@@ -37,12 +36,12 @@ export const QuestionList = ({ questions }: Props) => {
 };
 
 type ConsultationProps = {
-  readonly language: Language;
   readonly consulted: readonly OfficeConsultation[];
 };
 
 /** Renders the questions to outside offices, each with its answer or status. */
-export const ConsultationList = ({ language, consulted }: ConsultationProps) => {
+export const ConsultationList = ({ consulted }: ConsultationProps) => {
+  const { language } = usePageContext();
   const messages = officeMessages[language];
   return (
     <dl class="summary">
@@ -87,7 +86,8 @@ export const ConsultationsSection = ({
   askAt,
   ...listProps
 }: ConsultationProps & { readonly askAt?: string | undefined }) => {
-  const messages = officeMessages[listProps.language];
+  const { language } = usePageContext();
+  const messages = officeMessages[language];
   if (listProps.consulted.length === 0 && askAt === undefined) return null;
   return (
     <section aria-labelledby="offices">
@@ -103,13 +103,13 @@ export const ConsultationsSection = ({
 };
 
 type ObjectionsProps = {
-  readonly language: Language;
   readonly objections: readonly AnsweredObjection[];
   readonly published?: Nomination["published"];
 };
 
 /** Renders the objection period and the answered objections; nothing if there is neither. */
-export const PublicObjections = ({ language, objections, published }: ObjectionsProps) => {
+export const PublicObjections = ({ objections, published }: ObjectionsProps) => {
+  const { language } = usePageContext();
   const messages = objectionMessages[language];
   if (objections.length === 0 && !published) return null;
   const day = (at: string) => formatShortDate(toLocalDate(at));
@@ -122,12 +122,13 @@ export const PublicObjections = ({ language, objections, published }: Objections
           <a href={routes.nominees()}>{messages.see}</a>
         </p>
       )}
-      {objections.length > 0 && <ObjectionList language={language} objections={objections} />}
+      {objections.length > 0 && <ObjectionList objections={objections} />}
     </section>
   );
 };
 
-export const ObjectionList = ({ language, objections }: ObjectionsProps) => {
+export const ObjectionList = ({ objections }: ObjectionsProps) => {
+  const { language } = usePageContext();
   const messages = objectionMessages[language];
   return (
     <dl class="summary">

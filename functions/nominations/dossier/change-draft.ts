@@ -60,12 +60,13 @@ export const refuseSealed = async (
   const { language } = pageContext;
   const { title, next } = nominationMessages[language].said.sealed;
   return await htmlReply(
-    UnsavedInputPage({
-      pageContext,
+    pageContext,
+    UnsavedInputPage,
+    {
       form: { ...stored, input },
       lead: `${title}. ${next}`,
       back: { href: routes.nomination(id), label: dossierMessages[language].back },
-    }),
+    },
     409,
   );
 };

@@ -1,5 +1,4 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import { formatLongDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
@@ -8,14 +7,14 @@ import type { DossierChange, LineEdit, Resubmission } from "./resubmission.rules
 import { returnPartTitle } from "../review/review.rules.ts";
 
 type Props = {
-  readonly language: Language;
   readonly resubmission: Resubmission | undefined;
   /** The base URL of the files. */
   readonly at: string;
 };
 
 /** Shows each request beside its change. It only reports: the reader judges whether they match. */
-export const ResubmissionCard = ({ language, resubmission, at }: Props) => {
+export const ResubmissionCard = ({ resubmission, at }: Props) => {
+  const { language } = usePageContext();
   if (!resubmission) return null;
   const messages = resubmissionMessages[language];
   const { parts, returnedBy, submittedAt } = resubmission;
@@ -46,7 +45,7 @@ export const ResubmissionCard = ({ language, resubmission, at }: Props) => {
               <div>
                 {changes.length === 0 && <StateTag shape="alert" text={messages.unchanged} />}
                 {changes.map((change) => (
-                  <Change language={language} change={change} at={at} />
+                  <Change change={change} at={at} />
                 ))}
               </div>
             </li>
@@ -58,11 +57,8 @@ export const ResubmissionCard = ({ language, resubmission, at }: Props) => {
   );
 };
 
-const Change = ({
-  language,
-  change,
-  at,
-}: Pick<Props, "at" | "language"> & { readonly change: DossierChange }) => {
+const Change = ({ change, at }: Pick<Props, "at"> & { readonly change: DossierChange }) => {
+  const { language } = usePageContext();
   const messages = resubmissionMessages[language];
   if (change.kind === "text")
     return (

@@ -1,9 +1,9 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { meritMessages } from "../report-content/merit.messages.ts";
 import { scoreMessages } from "../scoring/scores.messages.ts";
 import { sumScoreColumn } from "../scoring/scores.rules.ts";
@@ -11,7 +11,6 @@ import type { StageResult } from "./stage-results.rules.ts";
 import { summaryCardMessages } from "./summary-card.messages.ts";
 
 type Props = {
-  readonly language: Language;
   readonly merit: string | undefined;
   readonly scores: Pick<ScoreSheet, "lines"> | undefined;
   /** Set without `scores` where the cluster has no scale. */
@@ -25,7 +24,8 @@ type Props = {
 
 /** The evidence at a glance, the same for everyone who decides. */
 export const SummaryCard = (props: Props) => {
-  const { language, merit, results = [], history, declaredAwards = "" } = props;
+  const { language } = usePageContext();
+  const { merit, results = [], history, declaredAwards = "" } = props;
   const messages = summaryCardMessages[language];
   const lines = props.scores?.lines ?? [];
   const totals = {

@@ -5,10 +5,10 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { pendingHeadName } from "../dossier/checklist.rules.ts";
 import { missingAnswerPath, type MissingAnswer } from "../report-content/report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
@@ -18,7 +18,6 @@ import { Form, FormField, FormProblems } from "../../platform/forms/form.page.ts
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly canConfirm: boolean;
   readonly missing: readonly MissingAnswer[];
@@ -40,8 +39,8 @@ type Props = {
  * Renders the generated report and letter, and asks who is the head of the unit that confirms them.
  */
 export const AskHeadPage = (props: Props) => {
-  const { pageContext, nomination, missing, unscored, open, form } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, missing, unscored, open, form } = props;
   const messages = reportMessages[language];
   const nominationUrl = routes.nomination(nomination.id);
   const [unanswered] = missing;
@@ -50,7 +49,7 @@ export const AskHeadPage = (props: Props) => {
   const isAwaitingHead =
     pendingHeadName(nomination) !== undefined && !props.bounced && form.errors.length === 0;
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <ConfirmationStatus {...props} />
       <PageHead
@@ -134,8 +133,8 @@ export const AskHeadPage = (props: Props) => {
 };
 
 const ConfirmationStatus = (props: Props) => {
-  const { pageContext, nomination, missing, open, confirmed, reopened, changed } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, missing, open, confirmed, reopened, changed } = props;
   const messages = reportMessages[language];
   const { head } = nomination;
   const headName = pendingHeadName(nomination);
@@ -201,7 +200,8 @@ const ConfirmationStatus = (props: Props) => {
   );
 };
 
-const HeadForm = ({ pageContext, nomination, canConfirm, form, seen }: Props) => {
+const HeadForm = ({ nomination, canConfirm, form, seen }: Props) => {
+  const { language } = usePageContext();
   const otherHead = (
     <>
       <FormField form={form} name="headName" />
@@ -220,7 +220,7 @@ const HeadForm = ({ pageContext, nomination, canConfirm, form, seen }: Props) =>
           {otherHead}
         </>
       )}
-      <Button>{reportMessages[pageContext.language].act}</Button>
+      <Button>{reportMessages[language].act}</Button>
     </Form>
   );
 };

@@ -5,15 +5,14 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
 import { reportMessages } from "../letters/report.messages.ts";
 import { Fold } from "../../platform/components/fold.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly unit: string;
   /** Name of the person who prepared the documents. */
   readonly preparedBy: string;
@@ -43,11 +42,11 @@ const toFigureRow = ([label = "", before = "", now = ""]: readonly string[]) => 
 
 /** Shows the head of a unit the figures, with the full text one tap away. */
 export const ConfirmReportPage = (props: Props) => {
-  const { pageContext, unit, preparedBy, documents, seen, status, changed, form, returnForm } =
-    props;
-  const messages = reportMessages[pageContext.language].link;
+  const { language } = usePageContext();
+  const { unit, preparedBy, documents, seen, status, changed, form, returnForm } = props;
+  const messages = reportMessages[language].link;
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <FormProblems form={returnForm} />
       {status === "open" && props.returned !== undefined && (
@@ -89,7 +88,7 @@ export const ConfirmReportPage = (props: Props) => {
           <SummaryList rows={props.figures.map(toFigureRow)} />
         </div>
         {generatedSlots.map((slot) => (
-          <Fold title={reportMessages[pageContext.language].read[slot]}>
+          <Fold title={reportMessages[language].read[slot]}>
             <LetterText paper={documents[slot]} />
           </Fold>
         ))}

@@ -128,8 +128,9 @@ const showReport = async (
   const changed = refusal === "changed";
   const unticked = typeof refusal === "object" && status === "open";
   return htmlReply(
-    ConfirmReportPage({
-      pageContext,
+    pageContext,
+    ConfirmReportPage,
+    {
       status,
       changed,
       documents: buildSubmissionDocuments(facts),
@@ -141,7 +142,7 @@ const showReport = async (
       unit: facts.owner.name,
       preparedBy: nomination.head?.askedBy ?? "",
       seen: hashReportContent(nomination, deps.hasher),
-    }),
+    },
     changed ? 409 : unticked || returnForm.errors.length > 0 ? 422 : 200,
   );
 };

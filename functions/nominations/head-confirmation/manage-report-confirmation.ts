@@ -182,8 +182,9 @@ const showDocuments = async (
   ]);
   const lastHead = nomination.head ?? items.find(({ head }) => head)?.head;
   return htmlReply(
-    AskHeadPage({
-      pageContext,
+    pageContext,
+    AskHeadPage,
+    {
       nomination,
       canConfirm,
       changed,
@@ -202,7 +203,7 @@ const showDocuments = async (
           headName: lastHead?.name,
           headEmail: lastHead?.email,
         }),
-    }),
+    },
     changed ? 409 : posted && posted.errors.length > 0 ? 422 : 200,
   );
 };

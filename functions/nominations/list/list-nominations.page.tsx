@@ -8,7 +8,6 @@ import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
@@ -21,9 +20,9 @@ import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 import { RouteDots } from "../evidence/route-dots.page.tsx";
 import { PageLinks } from "../../platform/components/page-links.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   /** Nominations of the viewer's own organisations; undefined unless the viewer is an officer. */
   readonly mine: NominationGroups | undefined;
   /**
@@ -48,14 +47,15 @@ type Props = {
  * Renders the viewer's nominations: those needing action, then those in progress, then closed ones.
  */
 export const ListNominationsPage = (props: Props) => {
-  const { pageContext, mine, waiting, nextCursor, isLaterPage } = props;
-  const messages = listMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { mine, waiting, nextCursor, isLaterPage } = props;
+  const messages = listMessages[language];
   const title = mine ? messages.title : messages.allianceTitle;
   const signed = props.registrations.filter(({ state }) => state === "signed");
   const invited = props.registrations.filter(({ state }) => state !== "signed");
   return (
-    <Layout pageContext={pageContext} title={title}>
-      <PageHead title={title} {...(mine && { lead: leadText(mine, props) })} />
+    <Layout title={title}>
+      <PageHead title={title} {...(mine && { lead: leadText(mine) })} />
       {props.ownOrganisations.map((unit) => (
         <UnlistedNotice unit={unit} />
       ))}
@@ -86,7 +86,7 @@ export const ListNominationsPage = (props: Props) => {
           <PageLinks next={props.nextWaiting} parameter="waiting" label={messages.waiting} />
           <p>
             <ButtonLink href={routes.submissions()} kind="secondary">
-              {submissionFactMessages[pageContext.language].open}
+              {submissionFactMessages[language].open}
             </ButtonLink>
           </p>
         </section>
@@ -132,10 +132,12 @@ const wasAwarded =
   ({ id }: Organisation): boolean =>
     mine?.ended.some(({ ownerId, ending }) => ownerId === id && ending === "decided") ?? false;
 
-const leadText = ({ toDo }: NominationGroups, { pageContext: { language } }: Props) =>
-  toDo.length > 0
+const leadText = ({ toDo }: NominationGroups) => {
+  const { language } = usePageContext();
+  return toDo.length > 0
     ? listMessages[language].leadTodo(collapseLists(toDo).length)
     : listMessages[language].leadNothing;
+};
 
 type Section = Props & {
   readonly title: string;
@@ -161,10 +163,8 @@ const Rows = (props: Rows) => (
   <TaskList items={props.nominations.map((nomination) => toTask(nomination, props))} />
 );
 
-const toTask = (
-  nomination: Nomination,
-  { pageContext, seasons, organisations, byList }: Rows,
-): Task => {
+const toTask = (nomination: Nomination, { seasons, organisations, byList }: Rows): Task => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = listMessages[language];
   const { state, nominee, holder, due, ending, amended } = nomination;

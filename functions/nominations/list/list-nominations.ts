@@ -48,22 +48,19 @@ export async function listNominations(
       deps.registry.findSeason(id),
     ),
   ]);
-  return htmlReply(
-    ListNominationsPage({
-      pageContext,
-      mine: mine && groupNominations(mine.items),
-      waiting: waiting?.items,
-      nextWaiting: waiting?.next,
-      written,
-      nextWritten,
-      seasons: seasons.filter((season) => season !== undefined),
-      registrations,
-      organisations,
-      ownOrganisations: organisations.filter(({ id }) => ownIds.includes(id)),
-      nextCursor: mine?.next,
-      isLaterPage: cursor !== undefined,
-    }),
-  );
+  return htmlReply(pageContext, ListNominationsPage, {
+    mine: mine && groupNominations(mine.items),
+    waiting: waiting?.items,
+    nextWaiting: waiting?.next,
+    written,
+    nextWritten,
+    seasons: seasons.filter((season) => season !== undefined),
+    registrations,
+    organisations,
+    ownOrganisations: organisations.filter(({ id }) => ownIds.includes(id)),
+    nextCursor: mine?.next,
+    isLaterPage: cursor !== undefined,
+  });
 }
 
 export const handler = page({

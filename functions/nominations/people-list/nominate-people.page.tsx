@@ -9,7 +9,8 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TableNotes } from "../../platform/components/documents/spreadsheet.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
@@ -19,7 +20,6 @@ import { bySheetMessages } from "./people-list.messages.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly list: PeopleList;
   readonly target: PeopleListTarget;
   readonly people: readonly ListedPerson[];
@@ -35,14 +35,15 @@ type Props = {
  * Renders a people list: a preview before its nominations are created, and their status afterwards.
  */
 export const NominatePeoplePage = (props: Props) => {
-  const { pageContext, list, target, created, stale = false } = props;
+  const pageContext = usePageContext();
+  const { list, target, created, stale = false } = props;
   const messages = bySheetMessages[pageContext.language];
   const over = `${getAward(target.award).name[pageContext.language]} · ${target.season.name}`;
   if (created) return <CreatedNominationsPage {...props} created={created} over={over} />;
   const title = messages.checked(list.people);
   const newListUrl = `${routes.newPeopleList()}?season=${target.season.id}&award=${target.award}`;
   return (
-    <Layout pageContext={pageContext} title={title} width="board">
+    <Layout title={title} width="board">
       {stale && (
         <Notice kind="warning" title={messages.staleTitle}>
           <p>{messages.staleNext}</p>
@@ -54,7 +55,7 @@ export const NominatePeoplePage = (props: Props) => {
           <p>{messages.namesakesNext(list.namesakes.join("; "))}</p>
         </Notice>
       )}
-      <TableNotes language={pageContext.language} notes={list.notes} />
+      <TableNotes notes={list.notes} />
       <PeoplePreview {...props} />
       {stale ? (
         <div class="acts">
@@ -76,7 +77,8 @@ export const NominatePeoplePage = (props: Props) => {
 /** Enough rows to check that each column holds the right data. */
 const maxPreviewRows = 5;
 
-const PeoplePreview = ({ pageContext: { language }, people }: Props) => {
+const PeoplePreview = ({ people }: Props) => {
+  const { language } = usePageContext();
   const { fields, nameOfIndividual, none } = dossierMessages[language];
   const first = people.slice(0, maxPreviewRows);
   const hasMerits = people.some(({ merit }) => merit !== undefined);
@@ -102,15 +104,16 @@ const PeoplePreview = ({ pageContext: { language }, people }: Props) => {
 type CreatedProps = Props & { readonly created: readonly Nomination[]; readonly over: string };
 
 const CreatedNominationsPage = (props: CreatedProps) => {
-  const { pageContext, list, created, over } = props;
-  const messages = bySheetMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { list, created, over } = props;
+  const messages = bySheetMessages[language];
   const isSubmitted = list.state === "submitted";
   const left = created.filter(({ state }) => state === "draft").length;
   const title = isSubmitted
     ? messages.submitted(created.length - left)
     : messages.drafted(created.length);
   return (
-    <Layout pageContext={pageContext} title={title} width="board">
+    <Layout title={title} width="board">
       <PageHead
         title={title}
         caption={over}
@@ -130,7 +133,8 @@ const CreatedNominationsPage = (props: CreatedProps) => {
   );
 };
 
-const SubmitStep = ({ pageContext, papers, left }: CreatedProps & { readonly left: number }) => {
+const SubmitStep = ({ papers, left }: CreatedProps & { readonly left: number }) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = bySheetMessages[language];
   const href = `${pagePathname(pageContext)}/files`;
@@ -153,7 +157,8 @@ const SubmitStep = ({ pageContext, papers, left }: CreatedProps & { readonly lef
   );
 };
 
-const NominationTable = ({ pageContext: { language }, created }: CreatedProps) => {
+const NominationTable = ({ created }: CreatedProps) => {
+  const { language } = usePageContext();
   const messages = bySheetMessages[language];
   const { fields, nameOfIndividual } = dossierMessages[language];
   return (
@@ -179,13 +184,11 @@ const NominationTable = ({ pageContext: { language }, created }: CreatedProps) =
 };
 
 /** Renders the progress page shown while a long people list is processed. */
-export const PeopleListProgressPage = ({
-  pageContext,
-  list,
-}: Pick<Props, "pageContext" | "list">) => {
+export const PeopleListProgressPage = ({ list }: Pick<Props, "list">) => {
+  const pageContext = usePageContext();
   const messages = bySheetMessages[pageContext.language];
   return (
-    <Layout pageContext={pageContext} title={messages.writing}>
+    <Layout title={messages.writing}>
       <PageHead title={messages.writing} lead={messages.writingNext(list.done, list.people)} />
       <p>
         <a href={pagePathname(pageContext)}>{messages.look}</a>

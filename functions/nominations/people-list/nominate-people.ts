@@ -35,17 +35,18 @@ export async function nominatePeople(
     );
   const target = { season, owner, award: list.award };
   const papers = sharedDocumentSlots(list, files);
-  const pageProps = { pageContext, target, people, papers };
+  const pageProps = { target, people, papers };
   if (method === "POST") {
     if (list.state === "checked") {
       if (!(await isStillValid(deps, people, target)))
-        return htmlReply(NominatePeoplePage({ ...pageProps, list, stale: true }), 409);
+        return htmlReply(pageContext, NominatePeoplePage, { ...pageProps, list, stale: true }, 409);
       await savePeopleList(deps, { ...list, state: "drafted" });
     } else if (list.done === people.length && countMissingDocuments(papers) === 0)
       await savePeopleList(deps, { ...list, state: "submitted", done: 0 });
     return seeOther(path);
   }
-  if (list.state === "checked") return htmlReply(NominatePeoplePage({ ...pageProps, list }));
+  if (list.state === "checked")
+    return htmlReply(pageContext, NominatePeoplePage, { ...pageProps, list });
   const processed = await processPeopleList(deps, {
     list,
     people,
@@ -54,12 +55,12 @@ export async function nominatePeople(
     purpose: target,
   });
   if (processed.done < people.length) {
-    const reply = await htmlReply(PeopleListProgressPage({ pageContext, list: processed }));
+    const reply = await htmlReply(pageContext, PeopleListProgressPage, { list: processed });
     return { ...reply, headers: { ...reply.headers, refresh: "1" } };
   }
   const ids = people.map((person) => nominationIdForRow(deps.hasher, list, person));
   const created = await deps.nominations.findMany(ids);
-  return htmlReply(NominatePeoplePage({ ...pageProps, list: processed, created }));
+  return htmlReply(pageContext, NominatePeoplePage, { ...pageProps, list: processed, created });
 }
 
 /** Validates the list again, since the data may have changed after the upload. */

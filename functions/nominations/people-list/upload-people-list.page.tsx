@@ -13,16 +13,15 @@ import {
   TableNotes,
 } from "../../platform/components/documents/spreadsheet.tsx";
 import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
 import { bySheetMessages, formatPersonProblem } from "./people-list.messages.ts";
 import type { PeopleListTarget, InvalidPersonCell } from "./check-people.rules.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = PeopleListTarget & {
-  readonly pageContext: PageContext;
   /**
    * Organisations for which the user may nominate. A selector is shown only when there are several.
    */
@@ -39,8 +38,8 @@ type Props = PeopleListTarget & {
  * cells.
  */
 export const UploadPeopleListPage = (props: Props) => {
-  const { pageContext, season, award, obstacles, wrong = [] } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { season, award, obstacles, wrong = [] } = props;
   const messages = bySheetMessages[language];
   const { errors, cells } = describeRefusal(props.refusal, language, messages.unread);
   const invalidCells = [
@@ -48,14 +47,10 @@ export const UploadPeopleListPage = (props: Props) => {
     ...wrong.map((cell) => ({ ...cell, right: formatPersonProblem(cell.problem, language) })),
   ];
   return (
-    <Layout
-      pageContext={pageContext}
-      title={messages.title}
-      width={invalidCells.length > 0 ? "board" : "reading"}
-    >
+    <Layout title={messages.title} width={invalidCells.length > 0 ? "board" : "reading"}>
       <ErrorSummary errors={errors} />
-      <CellErrorTable language={language} invalidCells={invalidCells} />
-      <TableNotes language={language} notes={props.notes} />
+      <CellErrorTable invalidCells={invalidCells} />
+      <TableNotes notes={props.notes} />
       <PageHead
         title={messages.title}
         caption={`${shortAwardName(award)[language]} · ${season.name}`}
@@ -80,7 +75,8 @@ export const UploadPeopleListPage = (props: Props) => {
 
 type Errors = { readonly errors: readonly { readonly field: string; readonly message: string }[] };
 
-const UploadSteps = ({ pageContext, season, award, owner, owners, errors }: Props & Errors) => {
+const UploadSteps = ({ season, award, owner, owners, errors }: Props & Errors) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = bySheetMessages[language];
   return (
@@ -102,7 +98,6 @@ const UploadSteps = ({ pageContext, season, award, owner, owners, errors }: Prop
           <input type="hidden" name="award" value={award} />
           {owners.length > 1 && (
             <SelectField
-              language={language}
               name="organisation"
               label={startMessages[language].organisation}
               options={owners.map((organisation) => ({

@@ -49,16 +49,22 @@ export async function uploadPeopleList(
   const target = await loadTarget(deps, fields, owners);
   const { owner } = target;
   const obstacles = await loadPeopleListObstacles(deps, target);
-  const pageProps = { pageContext, owners, obstacles, ...target };
+  const pageProps = { owners, obstacles, ...target };
   if (method === "GET" || obstacles.length > 0)
-    return htmlReply(UploadPeopleListPage(pageProps), method === "GET" ? 200 : 422);
+    return htmlReply(pageContext, UploadPeopleListPage, pageProps, method === "GET" ? 200 : 422);
   const table = await readUploadedTable(deps, readUpload, peopleTable);
   const { notes } = table;
   if (table.outcome !== "read")
-    return htmlReply(UploadPeopleListPage({ ...pageProps, refusal: table, notes }), 422);
+    return htmlReply(
+      pageContext,
+      UploadPeopleListPage,
+      { ...pageProps, refusal: table, notes },
+      422,
+    );
   const personRows = parsePeopleSheet(table.rows);
   const { wrong, people, namesakes } = await validatePeopleList(deps, personRows, target);
-  if (wrong.length > 0) return htmlReply(UploadPeopleListPage({ ...pageProps, wrong, notes }), 422);
+  if (wrong.length > 0)
+    return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, wrong, notes }, 422);
   const id = deps.random.id("l");
   await deps.peopleLists.create(
     {

@@ -6,6 +6,7 @@ import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields } from "../../platform/forms/form.page.tsx";
 import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
@@ -38,7 +39,8 @@ type DrawnProps = SubmissionProps & {
 
 /** Renders a drawn submission: download it, upload the signed copy and the minutes, send it. */
 export const DrawnSubmissionPage = (props: DrawnProps) => {
-  const { pageContext, submission, certificates, fault, uploadForms } = props;
+  const pageContext = usePageContext();
+  const { submission, certificates, fault, uploadForms } = props;
   const { issue: messages, faults } = getSubmissionMessages(pageContext.language, submission.kind);
   const isAboutList = fault === "number-taken" || fault === "outdated";
   const form = withErrors(props.form, { how: isAboutList && faults[fault] });
@@ -94,7 +96,8 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
   );
 };
 
-function redrawUrl({ pageContext, submission }: SubmissionProps): string {
+function redrawUrl({ submission }: SubmissionProps): string {
+  const pageContext = usePageContext();
   const { id, allianceId, seasonId, kind, listSource } = submission;
   const query = listSource
     ? { commend: seasonId }
@@ -102,10 +105,11 @@ function redrawUrl({ pageContext, submission }: SubmissionProps): string {
   return `${listUrlOf(pageContext)}?${new URLSearchParams(query).toString()}`;
 }
 
-const LegalWarnings = ({ pageContext, submission, files }: SubmissionProps) => {
+const LegalWarnings = ({ submission, files }: SubmissionProps) => {
+  const { language } = usePageContext();
   const { addressee, allianceId, entries } = submission;
   if (addressee === undefined) return null;
-  const messages = answerMessages[pageContext.language];
+  const messages = answerMessages[language];
   const isNational = allianceId === nationalAllianceId;
   const addressesState = /thu tuong|chu tich nuoc|chinh phu/u.test(normaliseForSearch(addressee));
   const warnings = [

@@ -158,7 +158,9 @@ const showDrawn = async (
   const uploadStatus = getUploadStatus(query, files);
   const uploadForms = { signed, minutes };
   return htmlReply(
-    DrawnSubmissionPage({ ...view, pageContext, through, uploadStatus, uploadForms }),
+    pageContext,
+    DrawnSubmissionPage,
+    { ...view, through, uploadStatus, uploadForms },
     status,
   );
 };

@@ -31,7 +31,6 @@ export type AwaitingGroup = {
 type Preparing = { readonly group: AwaitingGroup; readonly form: StateOf<typeof prepareForm> };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly groups: readonly AwaitingGroup[];
   readonly submissions: readonly ProvinceSubmission[];
   /** The seasons in which letters of commendation can be granted by list. */
@@ -43,7 +42,6 @@ type Props = {
 };
 
 export const SubmissionsPage = ({
-  pageContext,
   groups,
   submissions,
   listSeasons,
@@ -51,6 +49,7 @@ export const SubmissionsPage = ({
   next,
   backUrl,
 }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = getSubmissionMessages(language);
   const { title } = messages;
@@ -60,7 +59,7 @@ export const SubmissionsPage = ({
     const isAwaited = awaitsAnswer(submission);
     const sentLabel = addressee === undefined ? states.sent : states.answered;
     return {
-      title: titleOf({ pageContext, submission }),
+      title: titleOf({ submission }),
       href: `${pagePathname(pageContext)}/${id}`,
       hint: [addressee, dossiers(entries.length)].filter(Boolean).join(" · "),
       ...(state === "issued"
@@ -88,7 +87,7 @@ export const SubmissionsPage = ({
       </>
     );
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       {preparing && <FormProblems form={preparing.form} />}
       <PageHead title={title} lead={messages.lead} />
       {groups.length === 0 && (
@@ -132,7 +131,7 @@ function groupUrl(pageContext: PageContext, { alliance, season, kind }: Awaiting
   return `${pagePathname(pageContext)}?${query.toString()}`;
 }
 
-const PrepareForm = ({ group, form }: Preparing & {}) => {
+const PrepareForm = ({ group, form }: Preparing) => {
   const pageContext = usePageContext();
   const messages = getSubmissionMessages(pageContext.language, group.kind).prepare;
   const heading = group.isSupplement ? messages.supplement : messages.title;

@@ -44,9 +44,11 @@ export async function prepareSubmission(deps: PrepareDeps, request: SenderReques
     season.id === query.get("season") &&
     (kind === (query.get("kind") ?? undefined) || (!isPost && !query.has("kind")));
   const group = groups.find(isAsked) ?? (isPost ? undefined : groups.find(isUndrawn));
-  const props = { ...overview, pageContext, backUrl };
+  const props = { ...overview, backUrl };
   if (!group)
-    return isPost ? seeOther(pagePathname(pageContext)) : htmlReply(SubmissionsPage(props));
+    return isPost
+      ? seeOther(pagePathname(pageContext))
+      : htmlReply(pageContext, SubmissionsPage, props);
 
   const { alliance, season, kind, awaiting, drafts } = group;
   const today = toLocalDate(deps.clock.now());

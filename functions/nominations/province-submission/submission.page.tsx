@@ -16,6 +16,7 @@ import {
 import { Layout } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import {
   formatSubmissionNumber,
@@ -31,22 +32,25 @@ import { describeFileRefusal } from "../files/refusals.messages.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
 export type SubmissionProps = {
-  readonly pageContext: PageContext;
   readonly submission: ProvinceSubmission;
   readonly files: readonly DossierFile[];
 };
 
-export const titleOf = ({ pageContext, submission }: Omit<SubmissionProps, "files">): string =>
-  formatSubmissionName(
+export const titleOf = ({ submission }: Omit<SubmissionProps, "files">): string => {
+  const { language } = usePageContext();
+  return formatSubmissionName(
     { ...submission, number: formatSubmissionNumber(submission) },
-    pageContext.language,
+    language,
   );
+};
 
 export const listUrlOf = (pageContext: PageContext): string =>
   pagePathname(pageContext).split("/").slice(0, -1).join("/");
 
-const messagesOf = ({ pageContext, submission }: SubmissionProps) =>
-  getSubmissionMessages(pageContext.language, submission.kind);
+const messagesOf = ({ submission }: SubmissionProps) => {
+  const { language } = usePageContext();
+  return getSubmissionMessages(language, submission.kind);
+};
 
 type LayoutProps = SubmissionProps & {
   readonly hasUploads: boolean;
@@ -57,12 +61,12 @@ type LayoutProps = SubmissionProps & {
 
 /** The frame of a submission's page, which reloads while an upload is being checked. */
 export const SubmissionLayout = (props: LayoutProps) => {
-  const { pageContext, uploadStatus } = props;
+  const pageContext = usePageContext();
+  const { uploadStatus } = props;
   const messages = filesMessages[pageContext.language];
   const waiting = uploadStatus?.outcome === "received" ? undefined : uploadStatus?.outcome;
   return (
     <Layout
-      pageContext={pageContext}
       title={titleOf(props)}
       {...(props.hasUploads && { script: "upload" as const })}
       {...(uploadStatus?.outcome === "checking" && {
@@ -88,7 +92,8 @@ type PartProps = SubmissionProps & { readonly part: UploadPart };
 
 /** Renders the uploads of one part, removable until they are sent or recorded. */
 export const Files = (props: PartProps) => {
-  const { pageContext, submission, files, part } = props;
+  const pageContext = usePageContext();
+  const { submission, files, part } = props;
   const uploads = uploadsOfPart(files, part);
   return uploads.length === 0 ? null : (
     <FileList>
@@ -115,15 +120,14 @@ export const Files = (props: PartProps) => {
   );
 };
 
-export const refusalErrors = (
-  { files, pageContext }: SubmissionProps,
-  part: UploadPart,
-): FieldError[] =>
-  files.flatMap((file) => {
+export const refusalErrors = ({ files }: SubmissionProps, part: UploadPart): FieldError[] => {
+  const { language } = usePageContext();
+  return files.flatMap((file) => {
     if (file.state !== "refused" || file.removed || file.slot !== submissionSlots[part]) return [];
-    const { why, next } = describeFileRefusal(file.reason, pageContext.language, file.details);
+    const { why, next } = describeFileRefusal(file.reason, language, file.details);
     return [{ field: `${part}-file`, message: `${file.name}: ${why} ${next}` }];
   });
+};
 
 const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
 
@@ -134,8 +138,8 @@ type UploadsProps = PartProps & {
 };
 
 export const Uploads = (props: UploadsProps) => {
-  const { pageContext, part, texts, errors } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { part, texts, errors } = props;
   const { why: tooMany } = describeFileRefusal("too-many-files", language);
   return (
     <section aria-labelledby={part}>
@@ -147,7 +151,6 @@ export const Uploads = (props: UploadsProps) => {
           <p class="field-error">{message}</p>
         ))}
         <UploadForm
-          language={language}
           name={part}
           label={texts.title}
           accept={scanTypes}
@@ -163,7 +166,7 @@ export const Uploads = (props: UploadsProps) => {
 export const CertificatesLink = (props: SubmissionProps) =>
   props.submission.certificateSheets ? (
     <p>
-      <ButtonLink href={`${pagePathname(props.pageContext)}?file=certificates`} kind="secondary">
+      <ButtonLink href={`${pagePathname(usePageContext())}?file=certificates`} kind="secondary">
         {messagesOf(props).issue.certificates}
       </ButtonLink>
     </p>
@@ -190,7 +193,7 @@ export const Summary = (props: SubmissionProps) => {
               {name}
               {award &&
                 kind === "proposal" &&
-                `: ${shortAwardName(award)[props.pageContext.language]}`}
+                `: ${shortAwardName(award)[usePageContext().language]}`}
             </li>
           ))}
         </ol>

@@ -4,7 +4,7 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { ConsultationList } from "../dossier-view/questions.page.tsx";
 import type { OfficeConsultation } from "../consultation/offices.rules.ts";
 import { officeMessages } from "../consultation/offices.messages.ts";
@@ -12,10 +12,10 @@ import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { officeAnswerForm } from "./ask-forms.rules.ts";
 import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
   readonly consultation: OfficeConsultation;
@@ -28,12 +28,13 @@ type Props = {
  * Renders the form on which an outside office, without an account, gives its opinion on a nominee.
  */
 export const AnswerForOfficePage = (props: Props) => {
-  const { pageContext, nomination, unit, consultation, form } = props;
+  const pageContext = usePageContext();
+  const { nomination, unit, consultation, form } = props;
   const { language } = pageContext;
   const messages = officeMessages[language];
   const { nominee, province, award } = nomination;
   return (
-    <Layout pageContext={pageContext} title={messages.answerTitle}>
+    <Layout title={messages.answerTitle}>
       <FormProblems form={form} />
       {props.tooLate === true && <TooLateNotice />}
       {consultation.answer && (
@@ -65,7 +66,7 @@ export const AnswerForOfficePage = (props: Props) => {
         ]}
       />
       {consultation.answer ? (
-        <ConsultationList language={language} consulted={[consultation]} />
+        <ConsultationList consulted={[consultation]} />
       ) : (
         <ConfirmStep action={pagePathname(pageContext)} submitLabel={messages.answerAct}>
           <FormField

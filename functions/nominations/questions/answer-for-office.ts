@@ -47,14 +47,18 @@ export async function answerForOffice(
   if (!consultation.answer && nomination.state === "closed")
     return showDeadLink(deps, pageContext, "superseded");
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
-  const pageProps = { pageContext, nomination, consultation, unit: unit?.name ?? "" };
+  const pageProps = { nomination, consultation, unit: unit?.name ?? "" };
   const definition = officeAnswerForm(pageContext.language);
   if (method === "POST" && consultation.answer) {
     const posted = definition.parse(request.form);
     const tooLate =
       posted.values?.verdict !== consultation.verdict ||
       (posted.values?.what ?? "") !== consultation.answer.text;
-    return htmlReply(AnswerForOfficePage({ ...pageProps, form: definition.blank(), tooLate }));
+    return htmlReply(pageContext, AnswerForOfficePage, {
+      ...pageProps,
+      form: definition.blank(),
+      tooLate,
+    });
   }
   return serveForm(request, {
     form: definition,

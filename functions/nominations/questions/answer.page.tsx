@@ -4,7 +4,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { QuestionList } from "../dossier-view/questions.page.tsx";
 import type { Question } from "../consultation/questions.rules.ts";
 import { questionMessages } from "../consultation/questions.messages.ts";
@@ -12,9 +12,9 @@ import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { unitAnswerForm } from "./ask-forms.rules.ts";
 import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly questions: readonly Question[];
   readonly done: boolean;
@@ -26,20 +26,20 @@ type Props = {
 
 /** Renders a unit's open questions, each with an answer field, followed by the answered ones. */
 export const AnswerQuestionsPage = ({
-  pageContext,
   nomination,
   questions,
   done,
   refused,
   tooLate = false,
 }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = questionMessages[language];
   const openQuestions =
     nomination.state === "closed" ? [] : questions.filter(({ answer }) => !answer);
   const answered = questions.filter(({ answer }) => answer);
   return (
-    <Layout pageContext={pageContext} title={messages.answerTitle}>
+    <Layout title={messages.answerTitle}>
       {refused && <FormProblems form={refused.form} />}
       {tooLate && <TooLateNotice />}
       {done && (

@@ -3,7 +3,8 @@ import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { ConsultationList } from "../dossier-view/questions.page.tsx";
 import type { OfficeConsultation } from "../consultation/offices.rules.ts";
 import { officeMessages } from "../consultation/offices.messages.ts";
@@ -12,7 +13,6 @@ import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { officeQuestionForm } from "./ask-forms.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly back: string;
   readonly consulted: readonly OfficeConsultation[];
@@ -25,11 +25,12 @@ type Props = {
  * consultations.
  */
 export const AskOfficePage = (props: Props) => {
-  const { pageContext, nomination, back, consulted, done, form } = props;
+  const pageContext = usePageContext();
+  const { nomination, back, consulted, done, form } = props;
   const { language } = pageContext;
   const messages = officeMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.askTitle}>
+    <Layout title={messages.askTitle}>
       <FormProblems form={form} />
       {done && (
         <Notice kind="done" title={messages.askedTitle}>
@@ -41,7 +42,7 @@ export const AskOfficePage = (props: Props) => {
         caption={labelNominee(nomination.nominee)}
         lead={messages.askLead}
       />
-      {consulted.length > 0 && <ConsultationList language={language} consulted={consulted} />}
+      {consulted.length > 0 && <ConsultationList consulted={consulted} />}
       {nomination.state === "in-stage" ? (
         <ConfirmStep
           action={pagePathname(pageContext)}

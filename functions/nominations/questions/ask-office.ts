@@ -52,7 +52,6 @@ async function askOffice(
   const { pageContext, method, query } = request;
   const now = deps.clock.now();
   const pageProps = {
-    pageContext,
     nomination,
     back,
     done: query.has("said"),

@@ -32,17 +32,12 @@ export async function askUnit(
   speaker: QuestionParticipant,
   back: string,
 ): Promise<Reply> {
-  const {
-    pageContext,
-
-    query,
-  } = request;
+  const { pageContext, query } = request;
   const [events, unit] = await Promise.all([
     deps.nominations.listEvents(nomination.id),
     deps.registry.findOrganisation(nomination.ownerId),
   ]);
   const pageProps = {
-    pageContext,
     nomination,
     back,
     unit: unit?.name ?? "",
@@ -61,7 +56,8 @@ export async function askUnit(
         (current, number, from) =>
           buildUnitQuestionMails(deps, current, { number, text: question, from }),
       );
-      if (outcome === "over") return htmlReply(AskUnitPage({ ...pageProps, form: posted }), 409);
+      if (outcome === "over")
+        return htmlReply(pageContext, AskUnitPage, { ...pageProps, form: posted }, 409);
       return `${pagePathname(pageContext)}?said=${outcome === "said" && mailCount === 0 ? "nobody" : "asked"}`;
     },
   });

@@ -3,7 +3,8 @@ import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { QuestionList } from "../dossier-view/questions.page.tsx";
 import type { Question } from "../consultation/questions.rules.ts";
 import { questionMessages } from "../consultation/questions.messages.ts";
@@ -12,7 +13,6 @@ import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { unitQuestionForm } from "./ask-forms.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
   readonly back: string;
@@ -23,11 +23,12 @@ type Props = {
 
 /** Renders the form on which a reviewer asks the unit a question, with the earlier questions. */
 export const AskUnitPage = (props: Props) => {
-  const { pageContext, nomination, unit, back, questions, notice, form } = props;
+  const pageContext = usePageContext();
+  const { nomination, unit, back, questions, notice, form } = props;
   const { language } = pageContext;
   const messages = questionMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.askTitle}>
+    <Layout title={messages.askTitle}>
       <FormProblems form={form} />
       {notice && (
         <Notice kind={notice === "asked" ? "done" : "warning"} title={messages[`${notice}Title`]}>

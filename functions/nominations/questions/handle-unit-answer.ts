@@ -29,13 +29,18 @@ export async function handleUnitAnswer(
   speaker: QuestionParticipant,
 ): Promise<Reply> {
   const questions = extractQuestions(await deps.nominations.listEvents(nomination.id));
-  const pageProps = { pageContext, nomination, questions, done: query.has("said") };
-  if (method === "GET") return htmlReply(AnswerQuestionsPage(pageProps));
+  const pageProps = { nomination, questions, done: query.has("said") };
+  if (method === "GET") return htmlReply(pageContext, AnswerQuestionsPage, pageProps);
   const to = Number(form.get("to"));
   const posted = unitAnswerForm(pageContext.language, to).parse(form);
   const answer = posted.values?.[answerFieldName(to)];
   if (answer === undefined)
-    return htmlReply(AnswerQuestionsPage({ ...pageProps, refused: { to, form: posted } }), 422);
+    return htmlReply(
+      pageContext,
+      AnswerQuestionsPage,
+      { ...pageProps, refused: { to, form: posted } },
+      422,
+    );
   const { outcome } = await recordQuestionOrAnswer(
     deps,
     nomination.id,
@@ -47,7 +52,9 @@ export async function handleUnitAnswer(
     const current = extractQuestions(await deps.nominations.listEvents(nomination.id));
     if (current.find(({ number }) => number === to)?.answer?.text !== answer)
       return htmlReply(
-        AnswerQuestionsPage({ ...pageProps, questions: current, tooLate: true }),
+        pageContext,
+        AnswerQuestionsPage,
+        { ...pageProps, questions: current, tooLate: true },
         409,
       );
   }

@@ -26,7 +26,7 @@ export async function answerLinkedReview(
     const resolved = await resolveReviewerLink(deps, request.token);
     return resolved.outcome === "dead"
       ? showDeadLink(deps, request.pageContext, resolved.why)
-      : htmlReply(AnswerRefusedPage({ pageContext: request.pageContext }), 409);
+      : htmlReply(request.pageContext, AnswerRefusedPage, {}, 409);
   }
   const [nomination = "", seen = ""] = reviewPath.split("/");
   return reviewDossier(deps, {

@@ -1,6 +1,6 @@
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pendingReviewsUrl } from "../waiting/waiting.rules.ts";
 import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
 
@@ -8,10 +8,11 @@ import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
  * Renders the error for an answer that was not recorded because neither it nor its link names a
  * nomination.
  */
-export const AnswerRefusedPage = ({ pageContext }: { readonly pageContext: PageContext }) => {
+export const AnswerRefusedPage = () => {
+  const pageContext = usePageContext();
   const messages = pendingReviewMessages[pageContext.language];
   return (
-    <Layout pageContext={pageContext} title={messages.answerRefused}>
+    <Layout title={messages.answerRefused}>
       <PageHead title={messages.answerRefused} lead={messages.answerRefusedNext} />
       <p>
         <ButtonLink href={pendingReviewsUrl(pageContext)}>{messages.back}</ButtonLink>

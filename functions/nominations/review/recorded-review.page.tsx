@@ -14,9 +14,9 @@ import type { RecordedReview } from "./review-content.rules.ts";
 import { nextStageTitle } from "./review.rules.ts";
 import { reviewMessages } from "../dossier-view/review.messages.ts";
 import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly recorded: RecordedReview;
   /** A different answer was just posted and was not recorded. */
   readonly tooLate: boolean;
@@ -24,7 +24,8 @@ type Props = {
 };
 
 /** Renders a review's recorded answer: what it was, who gave it and when, and what happens next. */
-export const RecordedReviewPage = ({ pageContext, recorded, tooLate, listUrl }: Props) => {
+export const RecordedReviewPage = ({ recorded, tooLate, listUrl }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewMessages[language].recorded;
   const { nomination, stage, answer } = recorded;
@@ -35,7 +36,7 @@ export const RecordedReviewPage = ({ pageContext, recorded, tooLate, listUrl }: 
       : messages.then[answer.outcome];
   const newVersion = linkProblemMessages[language].reasons["new-version"];
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       {tooLate && (
         <Notice kind="warning" title={messages.notRecorded}>
           <p>{messages.notRecordedWhy}</p>

@@ -1,7 +1,7 @@
 import { ChoiceButton } from "../../platform/components/forms/button.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { PointsFields } from "../dossier-view/scores.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
@@ -9,7 +9,6 @@ import { nextStageTitle, listReturnableParts, requiresScore } from "./review.rul
 import { reviewMessages } from "../dossier-view/review.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly content: ReviewContent;
   readonly form: FormState;
 };
@@ -19,9 +18,9 @@ type Props = {
  * fields, and the stylesheet makes the button name it.
  */
 export const ReviewAnswers = (props: Props) => {
-  const { pageContext, content, form } = props;
-  const { approve, returnDossier, reject, frozen, send, atDispatch } =
-    reviewMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { content, form } = props;
+  const { approve, returnDossier, reject, frozen, send, atDispatch } = reviewMessages[language];
   const { nomination, ownerName } = content;
   const score = form.input.get("score") ?? "";
   const more = {

@@ -83,18 +83,15 @@ export async function reviewDossier(
   if (!content) throw new NotFound(`The dossier of nomination ${nomination.id} was not found`);
   if (parsed) {
     const status = refused ? 409 : parsed.notOffered ? 400 : 422;
-    return htmlReplyWithFrames(ReviewPage({ pageContext, content, ...parsed, refused }), status);
+    return htmlReplyWithFrames(pageContext, ReviewPage, { content, ...parsed, refused }, status);
   }
   const done = parsePreviousReviewPath(query.get("after") ?? "");
-  return htmlReplyWithFrames(
-    ReviewPage({
-      pageContext,
-      content,
-      form: blankReviewForm(pageContext.language, reviewed),
-      left: /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0],
-      done: done && `${pendingReviewsUrl(pageContext)}/${done}`,
-    }),
-  );
+  return htmlReplyWithFrames(pageContext, ReviewPage, {
+    content,
+    form: blankReviewForm(pageContext.language, reviewed),
+    left: /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0],
+    done: done && `${pendingReviewsUrl(pageContext)}/${done}`,
+  });
 }
 
 /**
@@ -151,7 +148,9 @@ const showRecordedAnswer = async (
   };
   const listUrl = pendingReviewsUrl(pageContext);
   return htmlReply(
-    RecordedReviewPage({ pageContext, recorded, tooLate, listUrl }),
+    pageContext,
+    RecordedReviewPage,
+    { recorded, tooLate, listUrl },
     tooLate ? 409 : 200,
   );
 };

@@ -7,10 +7,11 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { Beside } from "../../platform/components/documents/viewer.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { officeMessages } from "../consultation/offices.messages.ts";
 import { questionMessages } from "../consultation/questions.messages.ts";
 import { DoubtNotice, AnswerRecordedNotice } from "../dossier-view/dossier-parts.page.tsx";
@@ -30,7 +31,7 @@ import type { ReviewContent } from "./review-content.rules.ts";
 import { reviewMessages } from "../dossier-view/review.messages.ts";
 import { ResubmissionCard } from "../evidence/resubmission.page.tsx";
 
-type SectionProps = { readonly pageContext: PageContext; readonly content: ReviewContent };
+type SectionProps = { readonly content: ReviewContent };
 
 type Props = SectionProps & {
   readonly form: FormState;
@@ -46,12 +47,12 @@ type Props = SectionProps & {
 
 /** Renders the review of one dossier: the report and documents beside the answer. */
 export const ReviewPage = (props: Props) => {
-  const { pageContext, content, form, notOffered = false, refused = false, done, left } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { content, form, notOffered = false, refused = false, done, left } = props;
   const messages = reviewMessages[language];
   const { nomination, stage } = content;
   return (
-    <Layout pageContext={pageContext} title={nomination.nominee.name} width="board" script="viewer">
+    <Layout title={nomination.nominee.name} width="board" script="viewer">
       <FormProblems form={form} />
       {notOffered && (
         <Notice kind="problem" title={messages.notOffered}>
@@ -74,7 +75,7 @@ export const ReviewPage = (props: Props) => {
         <a href="#your-answer">{messages.toAnswer}</a>
       </p>
       <Beside documents={<Dossier {...props} />} title={messages.answer}>
-        <ReviewAnswers pageContext={pageContext} content={content} form={form} />
+        <ReviewAnswers content={content} form={form} />
         <OtherActions {...props} />
       </Beside>
     </Layout>
@@ -82,7 +83,8 @@ export const ReviewPage = (props: Props) => {
 };
 
 /** Renders the notice that the nomination is frozen, and which answers remain possible. */
-const OnHoldNotice = ({ pageContext: { language }, content: { nomination } }: SectionProps) => {
+const OnHoldNotice = ({ content: { nomination } }: SectionProps) => {
+  const { language } = usePageContext();
   const since = onHoldSince(nomination);
   if (since === undefined) return null;
   const { notice } = freezeMessages[language];
@@ -97,7 +99,8 @@ const OnHoldNotice = ({ pageContext: { language }, content: { nomination } }: Se
   );
 };
 
-const AwardAndDueDate = ({ pageContext: { language }, content }: SectionProps) => {
+const AwardAndDueDate = ({ content }: SectionProps) => {
+  const { language } = usePageContext();
   const { nomination, now } = content;
   const day = pendingDueDate(content);
   const due = `${formatLongDate(toLocalDate(day), language)} – ${uiMessages[language].daysLeft(workingDaysBetween(now, day))}`;
@@ -113,7 +116,8 @@ const AwardAndDueDate = ({ pageContext: { language }, content }: SectionProps) =
   );
 };
 
-const Dossier = ({ pageContext, content }: SectionProps) => {
+const Dossier = ({ content }: SectionProps) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewMessages[language];
   const { nomination, dossier, questions, ownerName, reviewer } = content;
@@ -121,11 +125,10 @@ const Dossier = ({ pageContext, content }: SectionProps) => {
   return (
     <>
       <ResubmissionCard
-        language={language}
         resubmission={content.resubmission}
         at={`${pagePathname(pageContext)}/files`}
       />
-      <DoubtNotice language={language} doubts={content.doubts} next={messages.doubtsNext} />
+      <DoubtNotice doubts={content.doubts} next={messages.doubtsNext} />
       {/* A unit that nominates itself is named only once. */}
       {nominee.name !== ownerName && (
         <p>
@@ -135,7 +138,6 @@ const Dossier = ({ pageContext, content }: SectionProps) => {
       )}
       <DossierReading
         award={nomination.award}
-        language={language}
         nomination={nomination}
         dossier={dossier}
         merit={dossier.merit}
@@ -165,17 +167,14 @@ const Dossier = ({ pageContext, content }: SectionProps) => {
           <QuestionList questions={questions} />
         </section>
       )}
-      <ConsultationsSection language={language} consulted={content.consulted} />
-      <PublicObjections
-        language={language}
-        objections={content.objections}
-        published={nomination.published}
-      />
+      <ConsultationsSection consulted={content.consulted} />
+      <PublicObjections objections={content.objections} published={nomination.published} />
     </>
   );
 };
 
-const OtherActions = ({ pageContext, content: { nomination } }: SectionProps) => {
+const OtherActions = ({ content: { nomination } }: SectionProps) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const questionsUrl = `${pagePathname(pageContext)}/questions`;
   const listUrl = pendingReviewsUrl(pageContext);

@@ -8,15 +8,15 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { Form, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { PointsFields, ScoreTable } from "../dossier-view/scores.page.tsx";
 import { getScaleMessages, scoreMessages } from "../scoring/scores.messages.ts";
 import { AchievementsFold, DocumentFolds } from "../dossier-view/dossier-reading.page.tsx";
 import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly sheet: ScoreSheet;
   /** The dossier's documents, which support the points. */
@@ -26,7 +26,8 @@ type Props = {
 };
 
 /** Renders a unit's report and documents beside the cross-checker's points for each criterion. */
-export const CheckScoresPage = ({ pageContext, nomination, sheet, files, due, form }: Props) => {
+export const CheckScoresPage = ({ nomination, sheet, files, due, form }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = scoreMessages[language].check;
   const { name } = nomination.nominee;
@@ -34,11 +35,11 @@ export const CheckScoresPage = ({ pageContext, nomination, sheet, files, due, fo
     <>
       <h2>{messages.papers}</h2>
       <AchievementsFold text={nomination.achievements} />
-      <DocumentFolds language={language} files={files} at={`${pagePathname(pageContext)}/files`} />
+      <DocumentFolds files={files} at={`${pagePathname(pageContext)}/files`} />
     </>
   );
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board" script="viewer">
+    <Layout title={messages.title} width="board" script="viewer">
       <FormProblems form={form} />
       <PageHead
         title={messages.title}
@@ -59,15 +60,14 @@ export const CheckScoresPage = ({ pageContext, nomination, sheet, files, due, fo
 
 /** Renders the recorded result of a cross-check. */
 export const ScoresCheckedPage = ({
-  pageContext,
   nomination,
   sheet,
   tooLate,
-}: Pick<Props, "pageContext" | "nomination" | "sheet"> & { readonly tooLate: boolean }) => {
-  const { language } = pageContext;
+}: Pick<Props, "nomination" | "sheet"> & { readonly tooLate: boolean }) => {
+  const { language } = usePageContext();
   const messages = scoreMessages[language].check;
   return (
-    <Layout pageContext={pageContext} title={messages.doneTitle} width="board">
+    <Layout title={messages.doneTitle} width="board">
       {tooLate && <TooLateNotice />}
       <Notice kind="done" title={messages.doneTitle}>
         <p>{messages.done}</p>

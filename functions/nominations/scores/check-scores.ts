@@ -46,26 +46,31 @@ export async function checkScores(
       isForCurrentVersion(link, nomination) &&
       sumScoreColumn(sheet.lines, "checked") !== undefined
     )
-      return htmlReply(
-        ScoresCheckedPage({
-          pageContext,
-          nomination,
-          sheet,
-          tooLate: method === "POST" && !repeatsCheck(form, sheet),
-        }),
-      );
+      return htmlReply(pageContext, ScoresCheckedPage, {
+        nomination,
+        sheet,
+        tooLate: method === "POST" && !repeatsCheck(form, sheet),
+      });
     if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
     if (!sheet || !isForCurrentVersion(link, nomination))
       return showDeadLink(deps, pageContext, "new-version");
     if (nomination.state !== "in-stage") return showDeadLink(deps, pageContext, "superseded");
     const files = currentFiles(await deps.nominations.listFiles(nomination.id));
-    const pageProps = { pageContext, nomination, sheet, files, due: link.expires };
+    const pageProps = { nomination, sheet, files, due: link.expires };
     const definition = crossCheckForm(pageContext.language, sheet.lines);
     if (method === "GET")
-      return htmlReplyWithFrames(CheckScoresPage({ ...pageProps, form: definition.blank() }));
+      return htmlReplyWithFrames(pageContext, CheckScoresPage, {
+        ...pageProps,
+        form: definition.blank(),
+      });
     const parsed = definition.parse(form);
     if (!parsed.values)
-      return htmlReplyWithFrames(CheckScoresPage({ ...pageProps, form: parsed }), parsed.status);
+      return htmlReplyWithFrames(
+        pageContext,
+        CheckScoresPage,
+        { ...pageProps, form: parsed },
+        parsed.status,
+      );
     const scoreSheet = withGivenPoints(sheet, "checked", toGivenPoints(parsed.values, sheet.lines));
     const at = deps.clock.now();
     const score = String(sumScoreColumn(scoreSheet.lines, "checked"));

@@ -5,7 +5,7 @@ import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier-view/dossier-parts.page.tsx";
 import { CriterionFields } from "../dossier-view/scores.page.tsx";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
@@ -14,7 +14,6 @@ import { Form, FormField, FormProblems } from "../../platform/forms/form.page.ts
 import type { FormState } from "../../platform/forms/form.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly scale: ScoringScale;
   readonly form: FormState;
@@ -25,14 +24,14 @@ type Props = {
 
 /** Renders the form on which a unit scores itself, criterion by criterion. */
 export const ScoreSelfPage = (props: Props) => {
-  const { pageContext, nomination, scale, form, changed = false } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, scale, form, changed = false } = props;
   const messages = { ...scoreMessages[language], ...getScaleMessages(language, nomination.award) };
   const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
     slot === "score-sheet" ? [reason] : [],
   );
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       {changed ? (
         <Notice kind="warning" title={messages.changed}>

@@ -44,9 +44,12 @@ export async function scoreSelf(
   const refuse = () => refuseSealed(request, nomination.id, definition.edit(storedTexts));
   if (!isEditable(nomination)) return refuse();
   if (!scale) throw new NotFound(`Nomination ${nomination.id} has no scoring scale`);
-  const pageProps = { pageContext, nomination, scale, confirmedBy: findConfirmingHead(files) };
+  const pageProps = { nomination, scale, confirmedBy: findConfirmingHead(files) };
   if (method === "GET")
-    return htmlReply(ScoreSelfPage({ ...pageProps, form: definition.edit(storedTexts) }));
+    return htmlReply(pageContext, ScoreSelfPage, {
+      ...pageProps,
+      form: definition.edit(storedTexts),
+    });
   try {
     await deps.registry.markScaleUsed(scale);
   } catch (error) {
@@ -54,7 +57,9 @@ export async function scoreSelf(
     const current = (await loadScoringScale(deps, nomination)) ?? scale;
     const kept = { ...selfScoreForm(language, current).edit(storedTexts), input: form };
     return htmlReply(
-      ScoreSelfPage({ ...pageProps, scale: current, form: kept, changed: true }),
+      pageContext,
+      ScoreSelfPage,
+      { ...pageProps, scale: current, form: kept, changed: true },
       409,
     );
   }
@@ -88,18 +93,20 @@ export async function scoreSelf(
   if (changed.outcome === "sealed") return refuse();
   const posted = parseAgainst(changed.nomination);
   if (changed.outcome === "unchanged" && posted.changes)
-    return htmlReply(ScoreSelfPage({ ...pageProps, form: posted }), posted.status);
+    return htmlReply(pageContext, ScoreSelfPage, { ...pageProps, form: posted }, posted.status);
   // These messages name the criterion, which the fields' own do not.
   const errors = parseSelfScores(form, scale, changed.nomination.scoreSheet).errors.map(
     (error) => ({ field: error.field, message: formatScoreError(error, language) }),
   );
   return errors.length > 0
     ? htmlReply(
-        ScoreSelfPage({
+        pageContext,
+        ScoreSelfPage,
+        {
           ...pageProps,
           ...(changed.outcome === "changed" && { confirmedBy: undefined }),
           form: { ...posted, input: form, errors, changes: [] },
-        }),
+        },
         422,
       )
     : seeOther(`${nominationUrl}?said=saved`);

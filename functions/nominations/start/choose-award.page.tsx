@@ -3,6 +3,7 @@ import type { Season } from "../../../schemas/registry/registry.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import {
@@ -10,8 +11,6 @@ import {
   awardGrantorCodes,
   awardGrantors,
 } from "../../../schemas/catalogue/grantors.ts";
-import type { Language } from "../../../schemas/primitives.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
@@ -26,7 +25,6 @@ type OfferedSeason = {
   readonly unpledged: readonly NominationObstacle[];
 };
 type Props = {
-  readonly pageContext: PageContext;
   readonly seasons: readonly OfferedSeason[];
   /** Why the user cannot nominate in any season. */
   readonly blockedBy: NominationObstacle | undefined;
@@ -35,12 +33,12 @@ type Props = {
 };
 
 /** Renders the awards that can be asked for today, grouped by who grants them. */
-export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props) => {
-  const { language } = pageContext;
+export const ChooseAwardPage = ({ seasons, blockedBy, unit }: Props) => {
+  const { language } = usePageContext();
   const messages = startMessages[language];
   if (blockedBy) {
     return (
-      <Layout pageContext={pageContext} title={messages.title}>
+      <Layout title={messages.title}>
         <PageHead title={messages.title} />
         <Notice kind="warning" title={messages.hindered}>
           <p>{formatObstacle(blockedBy, language)}</p>
@@ -51,7 +49,7 @@ export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props
   const open = seasons.filter(({ obstacles }) => obstacles.length === 0);
   const unavailable = seasons.filter(({ obstacles }) => obstacles.length > 0);
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <PageHead title={messages.title} {...(open.length > 0 && { lead: messages.lead })} />
       {open.length === 0 && (
         <Notice kind="info" title={messages.none}>
@@ -59,7 +57,7 @@ export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props
         </Notice>
       )}
       {awardGrantorCodes.map((grantor) => (
-        <GrantorSection language={language} grantor={grantor} seasons={open} unit={unit} />
+        <GrantorSection grantor={grantor} seasons={open} unit={unit} />
       ))}
       {unavailable.length > 0 && (
         <section aria-labelledby="shut">
@@ -77,11 +75,11 @@ export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props
 };
 
 type SectionProps = Pick<Props, "seasons" | "unit"> & {
-  readonly language: Language;
   readonly grantor: AwardGrantor;
 };
 
-const GrantorSection = ({ language, grantor, seasons, unit }: SectionProps) => {
+const GrantorSection = ({ grantor, seasons, unit }: SectionProps) => {
+  const { language } = usePageContext();
   const messages = startMessages[language];
   const isTheirs = (code: string) => isAwardCode(code) && getAward(code).grantor === grantor;
   const offers = seasons.filter(({ season }) => season.awards.some(isTheirs));

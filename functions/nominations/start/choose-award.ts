@@ -59,26 +59,23 @@ export const chooseAward = async (
   const [blockedBy] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
   const campaignOf = ({ campaignId }: Season): Campaign | undefined =>
     campaigns.find(({ id }) => id === campaignId);
-  return htmlReply(
-    ChooseAwardPage({
-      pageContext,
-      blockedBy,
-      unit,
-      seasons: await mapInBatches(seasons, async (season) => {
-        const obstacles = seasonObstacles({ season, campaign: campaignOf(season) }, day);
-        const isOpen = obstacles.length === 0;
-        return {
-          season,
-          obstacles,
-          grantedByOthers: season.awards.flatMap(
-            (award) =>
-              findSharedCompetenceObstacle({ season, award, legalChanges }, owners, day) ?? [],
-          ),
-          unpledged: isOpen ? await unpledged(deps, season, owners) : [],
-        };
-      }),
+  return htmlReply(pageContext, ChooseAwardPage, {
+    blockedBy,
+    unit,
+    seasons: await mapInBatches(seasons, async (season) => {
+      const obstacles = seasonObstacles({ season, campaign: campaignOf(season) }, day);
+      const isOpen = obstacles.length === 0;
+      return {
+        season,
+        obstacles,
+        grantedByOthers: season.awards.flatMap(
+          (award) =>
+            findSharedCompetenceObstacle({ season, award, legalChanges }, owners, day) ?? [],
+        ),
+        unpledged: isOpen ? await unpledged(deps, season, owners) : [],
+      };
     }),
-  );
+  });
 };
 
 /**

@@ -11,17 +11,16 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
 import type { startForm } from "./start-form.rules.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
 import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { nameScaleOwner } from "../scoring/scores.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly season: Season;
   readonly award: AwardCode;
   /**
@@ -40,14 +39,15 @@ type Props = {
 
 /** Renders the form that names the nominee. Submitting it creates the draft. */
 export const StartNominationPage = (props: Props) => {
-  const { pageContext, season, award, organisations, isScored, unit, form, id } = props;
+  const pageContext = usePageContext();
+  const { season, award, organisations, isScored, unit, form, id } = props;
   const { language } = pageContext;
   const messages = startMessages[language];
   const rule = getAward(award);
   const chooserUrl = `${routes.newNomination()}${unit === undefined ? "" : `?unit=${unit}`}`;
   if (props.grantedByOthers) {
     return (
-      <Layout pageContext={pageContext} title={messages.title}>
+      <Layout title={messages.title}>
         <PageHead title={messages.title} caption={season.name} />
         <Notice kind="info" title={messages.grantedByOthers}>
           <p>{formatObstacle(props.grantedByOthers, language)}</p>
@@ -62,7 +62,7 @@ export const StartNominationPage = (props: Props) => {
     (slot) => !isGeneratedSlot(slot) && !(isScored && slot === "score-sheet"),
   );
   return (
-    <Layout pageContext={pageContext} title={messages.nomineeTitle}>
+    <Layout title={messages.nomineeTitle}>
       <FormProblems form={form} />
       <PageHead
         title={messages.nomineeTitle}
@@ -79,7 +79,6 @@ export const StartNominationPage = (props: Props) => {
         {unit !== undefined && <input type="hidden" name="unit" value={unit} />}
         {organisations.length > 1 && (
           <SelectField
-            language={language}
             name="organisation"
             label={messages.organisation}
             options={organisations.map((organisation) => ({

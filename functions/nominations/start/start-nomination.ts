@@ -79,8 +79,9 @@ const showForm = async (
     withRecentReads(deps.clock, deps.registry.listLegalChanges),
   ]);
   return htmlReply(
-    StartNominationPage({
-      pageContext,
+    pageContext,
+    StartNominationPage,
+    {
       season,
       award,
       organisations,
@@ -93,7 +94,7 @@ const showForm = async (
       unit,
       form: form ?? startForm(pageContext.language, organisations).blank(),
       id,
-    }),
+    },
     form ? 422 : 200,
   );
 };

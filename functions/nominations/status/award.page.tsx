@@ -5,12 +5,14 @@ import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Ceremony } from "../../platform/components/documents/ceremony.tsx";
 import { CertificateMiniature } from "../../platform/components/documents/certificate.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { issuedMessages } from "../../platform/messages/issued.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 
 type Props = NominationView & { readonly award: NonNullable<NominationView["award"]> };
 
-export const AwardCeremony = ({ pageContext: { language }, nomination, award }: Props) => {
+export const AwardCeremony = ({ nomination, award }: Props) => {
+  const { language } = usePageContext();
   const messages = issuedMessages[language];
   const { number, date, verifyUrl } = award.certificate;
   return (

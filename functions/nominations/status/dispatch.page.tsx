@@ -2,6 +2,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatCurrentEnding, nominationMessages } from "../dossier/nomination.messages.ts";
 import {
   formatAnswerCitation,
@@ -12,8 +13,8 @@ import { traceMessages } from "./trace/trace.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 
 /** Renders what the holder can do with a dossier that awaits its submission. */
-export const DispatchActions = ({ pageContext, nomination, holders }: NominationView) => {
-  const { language, viewer } = pageContext;
+export const DispatchActions = ({ nomination, holders }: NominationView) => {
+  const { language, viewer } = usePageContext();
   if (!holders.some(({ id }) => id === viewer?.person.id)) return null;
   const messages = traceMessages[language].dispatch;
   const query = new URLSearchParams({
@@ -35,7 +36,8 @@ export const DispatchActions = ({ pageContext, nomination, holders }: Nomination
 };
 
 /** Renders to whom a nomination was sent, and then what they answered. */
-export const Proposed = ({ pageContext: { language }, nomination }: NominationView) => {
+export const Proposed = ({ nomination }: NominationView) => {
+  const { language } = usePageContext();
   const { provinceSubmission: submission, grantorAnswer: answer } = nomination;
   const { grantedNext, notGrantedNext } = submissionFactMessages[language];
   const answeredNext = answer?.award ? grantedNext : notGrantedNext;

@@ -5,6 +5,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import {
   pendingHeadName,
   findDossierGaps,
@@ -27,7 +28,7 @@ import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders a draft's task list, and a button for the next step. A returned dossier has only the button. */
 export const DossierTasks = (view: NominationView) => {
-  const messages = nominationMessages[view.pageContext.language];
+  const messages = nominationMessages[usePageContext().language];
   const { tasks, next, submit } = planTasks(view);
   // A unit that has not pledged must do that first, from the notice at the top of the page.
   const kind = view.unpledged.length > 0 ? "secondary" : "primary";
@@ -51,7 +52,7 @@ export const DossierTasks = (view: NominationView) => {
 
 /** Renders a returned dossier's task list, folded, because most of it needs no change. */
 export const DossierTasksFold = (view: NominationView) => {
-  const { language } = view.pageContext;
+  const { language } = usePageContext();
   const { folds } = traceMessages[language];
   const { tasks } = planTasks(view);
   const doneCount = tasks.filter(({ state }) => state === "done").length;
@@ -64,8 +65,8 @@ export const DossierTasksFold = (view: NominationView) => {
 
 /** Lists a dossier's tasks, with the URL of the next one and the label of the last. */
 const planTasks = (view: NominationView) => {
-  const { pageContext, nomination, checklist, unpledged } = view;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, checklist, unpledged } = view;
   const messages = nominationMessages[language];
   const { id } = nomination;
   const gaps = findDossierGaps(checklist).length;

@@ -11,17 +11,12 @@ import { nominationMessages } from "../dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 import { DossierFileList, ProvinceSubmissionFiles } from "../dossier-view/dossier-parts.page.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders a nomination's current text, pledge and scores. */
-export const NominationFacts = ({
-  pageContext,
-  nomination,
-  season,
-  owner,
-  pledge,
-}: NominationView) => {
-  const { language } = pageContext;
+export const NominationFacts = ({ nomination, season, owner, pledge }: NominationView) => {
+  const { language } = usePageContext();
   const messages = nominationMessages[language];
   const { folds } = traceMessages[language];
   const lines = nomination.scoreSheet?.lines ?? [];
@@ -68,11 +63,8 @@ export const NominationFacts = ({
   );
 };
 
-export const DocumentsCard = ({
-  pageContext: { language },
-  nomination,
-  checklist,
-}: NominationView) => {
+export const DocumentsCard = ({ nomination, checklist }: NominationView) => {
+  const { language } = usePageContext();
   const files = checklist.slots.flatMap((entry) => entry.files);
   const at = routes.nominationFiles(nomination.id);
   if (files.length === 0 && nomination.state === "draft") return null;

@@ -3,6 +3,7 @@ import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
 import { traceMessages } from "./trace/trace.messages.ts";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import {
   ConsultationsSection,
   PublicObjections,
@@ -13,8 +14,9 @@ import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
 
 /** Renders a notice that links an officer to an unanswered question, if there is one. */
 export const OpenQuestionNotice = (view: NominationView) => {
-  const { pageContext, nomination } = view;
-  const messages = questionMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { nomination } = view;
+  const messages = questionMessages[language];
   return hasQuestionToAnswer(view) ? (
     <Notice kind="warning" title={messages.waitsTitle}>
       <ButtonLink href={routes.nominationQuestions(nomination.id)}>{messages.goOn}</ButtonLink>
@@ -26,14 +28,8 @@ export const OpenQuestionNotice = (view: NominationView) => {
  * Renders a nomination's questions, office consultations and objections, with links for reviewers
  * to ask.
  */
-export const QuestionsSection = ({
-  pageContext,
-  nomination,
-  questions,
-  is,
-  ...view
-}: NominationView) => {
-  const { language } = pageContext;
+export const QuestionsSection = ({ nomination, questions, is, ...view }: NominationView) => {
+  const { language } = usePageContext();
   const { consulted, objections } = view;
   const messages = questionMessages[language];
   const canAsk = !is.owner && (is.reviewer || is.desk) && nomination.state === "in-stage";
@@ -56,16 +52,8 @@ export const QuestionsSection = ({
           )}
         </section>
       )}
-      <ConsultationsSection
-        language={language}
-        consulted={consulted}
-        askAt={canAsk ? askUrl : undefined}
-      />
-      <PublicObjections
-        language={language}
-        objections={objections}
-        published={nomination.published}
-      />
+      <ConsultationsSection consulted={consulted} askAt={canAsk ? askUrl : undefined} />
+      <PublicObjections objections={objections} published={nomination.published} />
     </Fold>
   );
 };

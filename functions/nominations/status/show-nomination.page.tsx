@@ -26,19 +26,20 @@ import { FactConfirmationSection } from "./written-facts.page.tsx";
 import { SummaryCard } from "../evidence/summary-card.page.tsx";
 import { DossierTrack } from "./track.page.tsx";
 import { VerifyCard } from "../../platform/components/documents/verify-card.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { AwardCeremony } from "./award.page.tsx";
 import { AlreadyRemindedNotice } from "../../work/stalls/reminded.page.tsx";
 
 /** Renders a nomination's page: its status, next action and track, then its content and history. */
 export const ShowNominationPage = (view: NominationView) => {
-  const { pageContext, nomination, season, notice, is, award } = view;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, season, notice, is, award } = view;
   const messages = nominationMessages[language];
   const noticeMessages = { ...messages.said, ...freezeMessages[language].said };
   const isReturned = nomination.state === "returned";
   const editable = nomination.state === "draft" || isReturned;
   return (
-    <Layout pageContext={pageContext} title={nomination.nominee.name} width="board">
+    <Layout title={nomination.nominee.name} width="board">
       {notice && (
         <Notice
           kind={
@@ -81,7 +82,6 @@ export const ShowNominationPage = (view: NominationView) => {
           {is.owner && nomination.state === "draft" && <DossierTasks {...view} />}
           {is.owner && editable && <FactConfirmationSection {...view} />}
           <SummaryCard
-            language={language}
             merit={nomination.merit}
             scores={nomination.scoreSheet}
             appraisedScore={nomination.appraisedScore}
@@ -114,8 +114,8 @@ export const ShowNominationPage = (view: NominationView) => {
 
 /** Renders the notice that a nomination is on hold. Only the desk sees the grounds. */
 const FrozenNotice = (view: NominationView) => {
-  const { pageContext, nomination, is } = view;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, is } = view;
   const frozen = activeFreeze(nomination);
   const at = onHoldSince(nomination);
   if (at === undefined) return null;
@@ -140,17 +140,15 @@ const FrozenNotice = (view: NominationView) => {
 
 /** Renders each submitted version with its files; nothing while there is only one. */
 const SubmittedVersions = (view: NominationView) => {
-  const { pageContext, versions } = view;
-  const messages = nominationMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { versions } = view;
+  const messages = nominationMessages[language];
   return versions.length < 2 ? null : (
     <Fold title={`${messages.versions}: ${versions.length}`}>
       {versions.map((version) => (
         <details>
           <summary>
-            {messages.versionTitle(
-              version.number,
-              formatDateTime(version.submittedAt, pageContext.language),
-            )}
+            {messages.versionTitle(version.number, formatDateTime(version.submittedAt, language))}
           </summary>
           <VersionFiles {...view} version={version} />
         </details>
@@ -160,20 +158,22 @@ const SubmittedVersions = (view: NominationView) => {
 };
 
 const VersionFiles = ({
-  pageContext: { language },
   nomination,
   files,
   version,
-}: NominationView & { readonly version: DossierVersion }) => (
-  <FileList>
-    {filesOfVersion(version, files).map((file) => (
-      <FileRow
-        name={file.name}
-        slot={slots[file.slot][language]}
-        href={routes.nominationFile(nomination.id, file.id)}
-        bytes={file.size}
-        version={version.number}
-      />
-    ))}
-  </FileList>
-);
+}: NominationView & { readonly version: DossierVersion }) => {
+  const { language } = usePageContext();
+  return (
+    <FileList>
+      {filesOfVersion(version, files).map((file) => (
+        <FileRow
+          name={file.name}
+          slot={slots[file.slot][language]}
+          href={routes.nominationFile(nomination.id, file.id)}
+          bytes={file.size}
+          version={version.number}
+        />
+      ))}
+    </FileList>
+  );
+};

@@ -48,23 +48,20 @@ export async function showNomination(
   const desk = findDeskSeat(viewer) !== undefined;
   const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
   const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
-  return htmlReply(
-    ShowNominationPage({
-      ...status,
-      pageContext,
-      now: deps.clock.now(),
-      trace,
-      award,
-      is: {
-        owner: isOfficer || writer,
-        writer,
-        desk,
-        reviewer: findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined,
-      },
-      notice: parseNotice(query.get("said")),
-      remindedBefore: desk ? await loadRemindersFromQuery(deps, query) : undefined,
-    }),
-  );
+  return htmlReply(pageContext, ShowNominationPage, {
+    ...status,
+    now: deps.clock.now(),
+    trace,
+    award,
+    is: {
+      owner: isOfficer || writer,
+      writer,
+      desk,
+      reviewer: findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined,
+    },
+    notice: parseNotice(query.get("said")),
+    remindedBefore: desk ? await loadRemindersFromQuery(deps, query) : undefined,
+  });
 }
 
 const noticeCodes: readonly NominationNotice[] = [

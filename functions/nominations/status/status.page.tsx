@@ -15,6 +15,7 @@ import { awaitsDispatch, getStageTitles } from "../../../schemas/rules/provincia
 import { amendmentMessages, nominationMessages } from "../dossier/nomination.messages.ts";
 import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
 import { Fold } from "../../platform/components/fold.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { DispatchActions, Proposed } from "./dispatch.page.tsx";
 
 /** Renders a nomination's status: its state, holder, due date and next stage. */
@@ -31,7 +32,8 @@ export const StatusSummary = (view: NominationView) => {
   }
 };
 
-const Draft = ({ pageContext: { language }, season, is, hasMissedSeason }: NominationView) => {
+const Draft = ({ season, is, hasMissedSeason }: NominationView) => {
+  const { language } = usePageContext();
   const messages = nominationMessages[language];
   if (hasMissedSeason) {
     const { title, next, nextInProvince } = missedSeasonMessages[language];
@@ -52,8 +54,8 @@ const Draft = ({ pageContext: { language }, season, is, hasMissedSeason }: Nomin
 };
 
 const Returned = (view: NominationView) => {
-  const { pageContext, nomination, history, trace, is, now } = view;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, history, trace, is, now } = view;
   const messages = nominationMessages[language];
   const { returnReasons, route, current } = nomination;
   const stage = route[current];
@@ -92,8 +94,8 @@ const Returned = (view: NominationView) => {
 };
 
 const InStage = (view: NominationView) => {
-  const { pageContext, nomination, season, holder, is } = view;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, season, holder, is } = view;
   const messages = nominationMessages[language];
   const next = nomination.route[nomination.current + 1];
   const hasNothingToDo = is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination);
@@ -137,7 +139,8 @@ const InStage = (view: NominationView) => {
   );
 };
 
-const Closed = ({ pageContext: { language }, nomination, amended }: NominationView) => {
+const Closed = ({ nomination, amended }: NominationView) => {
+  const { language } = usePageContext();
   const messages = nominationMessages[language];
   const ending = nomination.ending ?? "lapsed";
   const number = nomination.decisionNumber;

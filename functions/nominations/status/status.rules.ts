@@ -8,7 +8,6 @@ import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Pledge } from "../../../schemas/registry/pledge.ts";
 import type { Organisation, Person, Season } from "../../../schemas/registry/registry.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { OfficeConsultation } from "../consultation/offices.rules.ts";
 import type { Checklist } from "../dossier/checklist.rules.ts";
 import type { AnsweredObjection } from "../consultation/objections.rules.ts";
@@ -84,7 +83,6 @@ export type NominationNotice =
   | "confirmed";
 
 export type NominationView = NominationStatus & {
-  readonly pageContext: PageContext;
   readonly now: Instant;
   /** Undefined for a draft or a closed nomination. */
   readonly trace: Trace | undefined;

@@ -4,6 +4,7 @@ import { formatLongDate, formatShortDate, toLocalDate } from "../../../schemas/v
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { StageTrack, type TrackStage } from "../../platform/components/stage-track.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import { listStageResults } from "../evidence/stage-results.rules.ts";
 import { summaryCardMessages } from "../evidence/summary-card.messages.ts";
@@ -17,7 +18,7 @@ type Step = NominationView["trackSteps"][number];
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
 export const DossierTrack = (view: NominationView) => {
-  const { language } = view.pageContext;
+  const { language } = usePageContext();
   return (
     <StageTrack
       stages={view.trackSteps.map((step) => ({
@@ -32,14 +33,15 @@ export const DossierTrack = (view: NominationView) => {
 };
 
 function describeStep(view: NominationView, { stage, state }: Step): Omit<TrackStage, "title"> {
-  const { nomination, events, pageContext } = view;
+  const { language } = usePageContext();
+  const { nomination, events } = view;
   if (state === "current") return describeCurrentStep(view);
   if (nomination.state === "returned" && nomination.route[nomination.current]?.name === stage)
     return { state: "returned", notes: [shortDay(nomination.since)] };
   if (state !== "done") return { state };
   const result = listStageResults(events).findLast((passed) => passed.stage === stage);
   if (result) {
-    const text = summaryCardMessages[pageContext.language].result(result);
+    const text = summaryCardMessages[language].result(result);
     return { state, notes: [text, shortDay(result.at)] };
   }
   const kind = stage === "prepare" ? "submitted" : stage === "decision" ? "decided" : undefined;
@@ -48,8 +50,8 @@ function describeStep(view: NominationView, { stage, state }: Step): Omit<TrackS
 }
 
 function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
-  const { pageContext, nomination, holder, holders, trace, is, now } = view;
-  const { language, viewer } = pageContext;
+  const { language, viewer } = usePageContext();
+  const { nomination, holder, holders, trace, is, now } = view;
   const isYours =
     nomination.state === "in-stage" ? holders.some(({ id }) => id === viewer?.person.id) : is.owner;
   const state = isYours ? "yours" : trace?.stall || isFrozen(nomination) ? "stalled" : "current";

@@ -2,6 +2,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { type Task, TaskList } from "../../platform/components/task-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { ConfirmableFact } from "../report-content/writing.rules.ts";
 import { writingMessages } from "../report-content/writing.messages.ts";
 import { nominationMessages } from "../dossier/nomination.messages.ts";
@@ -16,8 +17,8 @@ const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const sat
  * Renders the confirmation status of a dossier written on a cooperative's behalf, with a button to
  * request or give confirmation.
  */
-export const FactConfirmationSection = ({ pageContext, nomination, facts, is }: NominationView) => {
-  const { language } = pageContext;
+export const FactConfirmationSection = ({ nomination, facts, is }: NominationView) => {
+  const { language } = usePageContext();
   const messages = nominationMessages[language].writing;
   const confirmUrl = routes.nominationConfirm(nomination.id);
   const hasUnconfirmed = facts.some(({ state }) => state !== "confirmed");

@@ -4,7 +4,7 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import {
   type Checklist,
   type DossierGap,
@@ -24,7 +24,6 @@ import { scoreMessages } from "../scoring/scores.messages.ts";
 import { submitMessages } from "./submit.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly season: Season;
   readonly owner: Organisation;
@@ -33,8 +32,8 @@ type Props = {
 
 /** Renders the whole dossier for a final check, with a link to change each item. */
 export const DossierSummary = (props: Props) => {
-  const { pageContext, nomination, season, owner, list } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, season, owner, list } = props;
   const messages = dossierMessages[language];
   return (
     <>
@@ -67,11 +66,8 @@ export const DossierSummary = (props: Props) => {
 export const gapEditUrl = (nominationId: string, gap: DossierGap): string =>
   gap.kind === "text" ? detailFieldUrl(nominationId, gap.field) : slotEditPath(nominationId, gap);
 
-const textRow = (
-  { pageContext: { language }, nomination }: Props,
-  field: DetailField,
-  required: boolean,
-): SummaryRow => {
+const textRow = ({ nomination }: Props, field: DetailField, required: boolean): SummaryRow => {
+  const { language } = usePageContext();
   const messages = dossierMessages[language];
   const value = getNominationDetails(nomination)[field];
   const empty = required ? messages.empty : messages.none;
@@ -84,10 +80,8 @@ const textRow = (
   };
 };
 
-const slotRow = (
-  { pageContext: { language }, nomination }: Props,
-  entry: SlotEntry,
-): SummaryRow => {
+const slotRow = ({ nomination }: Props, entry: SlotEntry): SummaryRow => {
+  const { language } = usePageContext();
   const messages = submitMessages[language];
   const { slot, files, required, byScale } = entry;
   const change = { href: slotEditPath(nomination.id, entry) };

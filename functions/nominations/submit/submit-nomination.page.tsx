@@ -1,7 +1,7 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant, Language } from "../../../schemas/primitives.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
@@ -9,7 +9,6 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { Checklist, DossierGap } from "../dossier/checklist.rules.ts";
 import type { Doubt } from "../report-content/doubts.rules.ts";
 import { DoubtNotice } from "../dossier-view/dossier-parts.page.tsx";
@@ -22,7 +21,6 @@ import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly season: Season;
   readonly owner: Organisation;
@@ -39,28 +37,28 @@ type Props = {
  * Renders the check-your-answers page: what is missing, the whole dossier, then the submit button.
  */
 export const SubmitNominationPage = (props: Props) => {
-  const { pageContext, nomination, gaps, obstacles, doubts, list, next, changed } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, gaps, obstacles, doubts, list, next, changed } = props;
   const messages = submitMessages[language];
   const isResubmission = nomination.dossierVersion > 0;
   const title = isResubmission ? messages.titleAgain : messages.title;
   const ready = gaps.length === 0 && obstacles.length === 0;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       {changed && (
         <Notice kind="warning" title={messages.changedTitle}>
           <p>{messages.changedNext}</p>
         </Notice>
       )}
       <Gaps {...props} />
-      <Obstacles language={language} obstacles={obstacles} unitId={nomination.ownerId} />
+      <Obstacles obstacles={obstacles} unitId={nomination.ownerId} />
       <PageHead
         title={title}
         caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
         lead={messages.lead}
       />
       <UnaddressedReasons list={list} />
-      <DoubtNotice language={language} doubts={doubts} />
+      <DoubtNotice doubts={doubts} />
       <DossierSummary {...props} />
       {ready && (
         <>
@@ -83,8 +81,9 @@ export const SubmitNominationPage = (props: Props) => {
   );
 };
 
-const Gaps = ({ pageContext: { language }, nomination, gaps }: Props) =>
-  gaps.length === 0 ? null : (
+const Gaps = ({ nomination, gaps }: Props) => {
+  const { language } = usePageContext();
+  return gaps.length === 0 ? null : (
     <Notice kind="problem" title={submitMessages[language].missingTitle}>
       <ul>
         {gaps.map((gap) => (
@@ -95,16 +94,16 @@ const Gaps = ({ pageContext: { language }, nomination, gaps }: Props) =>
       </ul>
     </Notice>
   );
+};
 
 const Obstacles = (props: {
-  readonly language: Language;
   readonly obstacles: readonly NominationObstacle[];
   readonly unitId: string;
 }) =>
   props.obstacles.length === 0 ? null : (
-    <Notice kind="problem" title={submitMessages[props.language].obstaclesTitle}>
+    <Notice kind="problem" title={submitMessages[usePageContext().language].obstaclesTitle}>
       {props.obstacles.map((obstacle) => (
-        <p>{formatObstacle(obstacle, props.language)}</p>
+        <p>{formatObstacle(obstacle, usePageContext().language)}</p>
       ))}
       {props.obstacles.some(({ kind }) => kind === "years-missing") && (
         <EarlierAwardsLink unitId={props.unitId} />

@@ -87,8 +87,9 @@ const showSummary = async (
     loadScoringScale(deps, nomination),
   ]);
   return htmlReply(
-    SubmitNominationPage({
-      pageContext,
+    pageContext,
+    SubmitNominationPage,
+    {
       nomination,
       season,
       owner,
@@ -102,7 +103,7 @@ const showSummary = async (
       ),
       next: { holderName: body?.name ?? holder.organisationId, due },
       changed: failure === "changed",
-    }),
+    },
     failure === "changed" ? 409 : failure === "refused" ? 422 : 200,
   );
 };

@@ -38,10 +38,10 @@ export async function answerObjections(
     const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
     const blank = objectionAnswerForm(pageContext.language, open.length).blank();
     const answered = extractAnsweredObjections(events);
-    return { pageContext, nomination, open, answered, form: blank };
+    return { nomination, open, answered, form: blank };
   };
   const props = await loadProps();
-  if (method === "GET") return htmlReply(AnswerObjectionsPage(props));
+  if (method === "GET") return htmlReply(pageContext, AnswerObjectionsPage, props);
 
   const shown = Number(form.get("shown"));
   const parsed = objectionAnswerForm(pageContext.language, props.open.length).parse(form);
@@ -53,9 +53,14 @@ export async function answerObjections(
       return seeOther(pagePathname(pageContext));
     }
   } else if (props.open.some(({ number }) => number === shown))
-    return htmlReply(AnswerObjectionsPage({ ...props, form: parsed }), 422);
+    return htmlReply(pageContext, AnswerObjectionsPage, { ...props, form: parsed }, 422);
   // The text must not appear in the form, which is now for another objection.
-  return htmlReply(AnswerObjectionsPage({ ...(await loadProps()), isTooLate: true }), 409);
+  return htmlReply(
+    pageContext,
+    AnswerObjectionsPage,
+    { ...(await loadProps()), isTooLate: true },
+    409,
+  );
 }
 
 export const handler = page({

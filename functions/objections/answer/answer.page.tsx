@@ -6,10 +6,11 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { AnsweredObjection } from "../../nominations/consultation/objections.rules.ts";
@@ -18,7 +19,6 @@ import type { objectionAnswerForm } from "./answer.rules.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   /** Unanswered objections, oldest first. */
   readonly open: readonly Objection[];
@@ -33,13 +33,13 @@ type Props = {
  * objections.
  */
 export const AnswerObjectionsPage = (props: Props) => {
-  const { pageContext, nomination, open, answered } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { nomination, open, answered } = props;
   const messages = objectionAnswerMessages[language];
   const nominationUrl = routes.nomination(nomination.id);
   const [first] = open;
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={props.form} />
       {props.isTooLate === true && <TooLateNotice />}
       {!first && (
@@ -61,7 +61,7 @@ export const AnswerObjectionsPage = (props: Props) => {
       {answered.length > 0 && (
         <section aria-labelledby="answered">
           <h2 id="answered">{messages.answered}</h2>
-          <ObjectionList language={language} objections={answered} />
+          <ObjectionList objections={answered} />
         </section>
       )}
     </Layout>
@@ -73,7 +73,8 @@ type FormProps = Props & {
   readonly back: string;
 };
 
-const AnswerForm = ({ pageContext, open, first, form, back }: FormProps) => {
+const AnswerForm = ({ open, first, form, back }: FormProps) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = objectionAnswerMessages[language];
   return (

@@ -6,12 +6,11 @@ import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { nomineesMessages } from "./nominees.messages.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nominees: readonly PublishedNomination[];
   readonly units: readonly Pick<Organisation, "id" | "name">[];
   readonly seasons: readonly Pick<Season, "id" | "name">[];
@@ -19,13 +18,13 @@ type Props = {
 };
 
 /** Renders the public list of nominees, grouped by season, each with a link to object. */
-export const NomineesPage = ({ pageContext, nominees, units, seasons, next }: Props) => {
-  const { language } = pageContext;
+export const NomineesPage = ({ nominees, units, seasons, next }: Props) => {
+  const { language } = usePageContext();
   const messages = nomineesMessages[language];
   const unitName = ({ nominee }: PublishedNomination) =>
     units.find(({ id }) => id === nominee.organisationId)?.name ?? "";
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
       {nominees.length === 0 && <p class="empty">{messages.none}</p>}
       {seasons.map((season) => {

@@ -33,15 +33,12 @@ export async function showNominees(
     registry.findOrganisations([...new Set(items.map(({ nominee }) => nominee.organisationId))]),
     Promise.all([...new Set(items.map(({ seasonId }) => seasonId))].map(registry.findSeason)),
   ]);
-  return htmlReply(
-    NomineesPage({
-      pageContext,
-      units,
-      next,
-      seasons: seasons.filter((season) => season !== undefined),
-      nominees: items,
-    }),
-  );
+  return htmlReply(pageContext, NomineesPage, {
+    units,
+    next,
+    seasons: seasons.filter((season) => season !== undefined),
+    nominees: items,
+  });
 }
 
 export const handler = page({

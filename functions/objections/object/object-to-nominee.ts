@@ -42,7 +42,7 @@ export async function objectToNominee(
   const { pageContext, method, params, query, form } = request;
   const outcome = query.get("said");
   if (method === "GET" && (outcome === "sent" || outcome === "stood" || outcome === "over"))
-    return htmlReply(ObjectionOutcomePage({ pageContext, outcome }));
+    return htmlReply(pageContext, ObjectionOutcomePage, { outcome });
   const { language } = pageContext;
   const definition = objectionForm(language);
   const unchecked = { ...definition.blank(), input: form };
@@ -50,22 +50,31 @@ export async function objectToNominee(
   const nomination = id && (await deps.nominations.find(id));
   if (!nomination || !isPublished(nomination, deps.clock.now()))
     return htmlReply(
-      ObjectionOutcomePage({ pageContext, outcome: "over", unsaved: unchecked }),
+      pageContext,
+      ObjectionOutcomePage,
+      { outcome: "over", unsaved: unchecked },
       410,
     );
 
   const formPath = pagePathname(pageContext);
   const formInput = { ...carryInput(unchecked), email: form.get("email") ?? "" };
   const unit = await deps.registry.findOrganisation(nomination.nominee.organisationId);
-  const pageProps = { pageContext, nomination, unit: unit?.name ?? "", form: unchecked };
-  const verificationProps = { pageContext, paths: { form: formPath, code: formPath }, formInput };
+  const pageProps = { nomination, unit: unit?.name ?? "", form: unchecked };
+  const verificationProps = { paths: { form: formPath, code: formPath }, formInput };
   if (method === "GET") {
     const code = query.get("code");
     if (code !== null)
-      return htmlReply(VerifyEmailPage({ ...verificationProps, code: sanitiseLinkCode(code) }));
-    return withBrowserCookie(request, deps.random, await htmlReply(ObjectionFormPage(pageProps)));
+      return htmlReply(pageContext, VerifyEmailPage, {
+        ...verificationProps,
+        code: sanitiseLinkCode(code),
+      });
+    return withBrowserCookie(
+      request,
+      deps.random,
+      await htmlReply(pageContext, ObjectionFormPage, pageProps),
+    );
   }
-  if (form.has("change")) return htmlReply(ObjectionFormPage(pageProps));
+  if (form.has("change")) return htmlReply(pageContext, ObjectionFormPage, pageProps);
   if (form.has("code")) {
     const verification = await redeemVerificationCode(deps, "object", request);
     const objection = typeof verification === "string" ? undefined : verification.objecting;
@@ -73,7 +82,9 @@ export async function objectToNominee(
       const failure = typeof verification === "string" ? verification : "code";
       const code = form.get("code") ?? "";
       return htmlReply(
-        VerifyEmailPage({ ...verificationProps, code, refused: failure }),
+        pageContext,
+        VerifyEmailPage,
+        { ...verificationProps, code, refused: failure },
         failure === "code" ? 422 : 429,
       );
     }
@@ -83,18 +94,21 @@ export async function objectToNominee(
       const restored = withErrors(unsaved, {
         email: objectionFormMessages[language].errors.busy,
       });
-      return htmlReply(ObjectionFormPage({ ...pageProps, form: restored }), 429);
+      return htmlReply(pageContext, ObjectionFormPage, { ...pageProps, form: restored }, 429);
     }
     const result = await raiseObjection(deps, objection, verification.email);
     return result === "sent"
       ? seeOther(`${formPath}?said=sent`)
       : htmlReply(
-          ObjectionOutcomePage({ pageContext, outcome: result, unsaved }),
+          pageContext,
+          ObjectionOutcomePage,
+          { outcome: result, unsaved },
           result === "over" ? 410 : 409,
         );
   }
   const parsed = definition.parse(form);
-  if (!parsed.values) return htmlReply(ObjectionFormPage({ ...pageProps, form: parsed }), 422);
+  if (!parsed.values)
+    return htmlReply(pageContext, ObjectionFormPage, { ...pageProps, form: parsed }, 422);
   const { email, name } = parsed.values;
   const objection = {
     nominationId: nomination.id,
@@ -114,12 +128,18 @@ export async function objectToNominee(
     const refused = withErrors(parsed, {
       email: verifyEmailMessages[language].errors[codeRequest.outcome],
     });
-    return htmlReply(ObjectionFormPage({ ...pageProps, form: refused }), codeRequest.status);
+    return htmlReply(
+      pageContext,
+      ObjectionFormPage,
+      { ...pageProps, form: refused },
+      codeRequest.status,
+    );
   }
   return {
-    ...(await htmlReply(
-      VerifyEmailPage({ ...verificationProps, formInput: { ...formInput, email } }),
-    )),
+    ...(await htmlReply(pageContext, VerifyEmailPage, {
+      ...verificationProps,
+      formInput: { ...formInput, email },
+    })),
     cookies: codeRequest.cookies,
   };
 }

@@ -6,8 +6,9 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { objectionForm } from "./object.rules.ts";
@@ -15,7 +16,6 @@ import { objectionFormMessages } from "./object.messages.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
   readonly form: StateOf<typeof objectionForm>;
@@ -25,13 +25,14 @@ type Props = {
  * Renders the objection form: the nominee and award, then fields for the objection and the
  * objector's contact details.
  */
-export const ObjectionFormPage = ({ pageContext, nomination, unit, form }: Props) => {
+export const ObjectionFormPage = ({ nomination, unit, form }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = objectionFormMessages[language];
   const { nominee, award, published, updatedAt } = nomination;
   const until = formatLongDate(toLocalDate(published?.until ?? updatedAt), language);
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead(until)} />
       <SummaryList
@@ -56,7 +57,6 @@ export const ObjectionFormPage = ({ pageContext, nomination, unit, form }: Props
 };
 
 type OutcomeProps = {
-  readonly pageContext: PageContext;
   readonly outcome: "over" | "sent" | "stood";
   /** The objection that came too late. */
   readonly unsaved?: StateOf<typeof objectionForm>;
@@ -66,11 +66,11 @@ type OutcomeProps = {
  * Renders the outcome of an objection: `sent`, `stood` (this address had already objected) or
  * `over` (the nominee is no longer open to objections).
  */
-export const ObjectionOutcomePage = ({ pageContext, outcome, unsaved }: OutcomeProps) => {
-  const { language, helpLine } = pageContext;
+export const ObjectionOutcomePage = ({ outcome, unsaved }: OutcomeProps) => {
+  const { language, helpLine } = usePageContext();
   const messages = objectionFormMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages[`${outcome}Title`]}>
+    <Layout title={messages[`${outcome}Title`]}>
       <PageHead title={messages[`${outcome}Title`]} lead={messages[outcome]} />
       {outcome === "stood" && (
         <p>

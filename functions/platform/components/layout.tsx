@@ -1,17 +1,15 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Child } from "hono/jsx";
 import { assetPaths } from "../assets/paths.ts";
-import type { PageContext } from "../pure/page-context.ts";
 import { navigationItemsFor } from "../site/navigation.rules.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
 import { CsrfField } from "./forms/field.tsx";
 import { HelpLine } from "./help-line.tsx";
 import { Icon } from "./state-tag.tsx";
 import { formMessages } from "../forms/form.messages.ts";
-import { PageContextProvider, usePageContext } from "./use-page-context.ts";
+import { usePageContext } from "./use-page-context.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly title: string;
   /** `reading` is 40 rem, for forms and text. `board` is 70 rem, for tables. */
   readonly width?: "reading" | "board";
@@ -23,23 +21,17 @@ type Props = {
 };
 
 /** The HTML document around a page. `htmlReply` adds the doctype. */
-export const Layout = ({
-  pageContext,
-  title,
-  width = "reading",
-  script,
-  refresh,
-  children,
-}: Props) => (
-  <PageContextProvider value={pageContext}>
-    <html lang={pageContext.language}>
+export const Layout = ({ title, width = "reading", script, refresh, children }: Props) => {
+  const { language, postedForm } = usePageContext();
+  return (
+    <html lang={language}>
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <meta name="color-scheme" content="light dark" />
         <meta name="robots" content="noindex" />
         {refresh && <meta http-equiv="refresh" content={`${refresh.seconds}; url=${refresh.to}`} />}
-        <title>{`${title} – ${uiMessages[pageContext.language].product}`}</title>
+        <title>{`${title} – ${uiMessages[language].product}`}</title>
         <link
           rel="preload"
           href={assetPaths.regularVietnamese}
@@ -50,12 +42,12 @@ export const Layout = ({
         <link rel="stylesheet" href={assetPaths.stylesheet} />
         <link rel="icon" href={assetPaths.icon} type="image/svg+xml" />
         {script && <script src={assetPaths[script]} defer></script>}
-        {pageContext.postedForm && <script src={assetPaths.back} defer></script>}
+        {postedForm && <script src={assetPaths.back} defer></script>}
         <DraftScript />
       </head>
       <body>
         <a class="skip" href="#main">
-          {uiMessages[pageContext.language].skip}
+          {uiMessages[language].skip}
         </a>
         <SiteHeader />
         <main id="main" class={width} tabindex={-1}>
@@ -64,19 +56,19 @@ export const Layout = ({
         <SiteFooter />
       </body>
     </html>
-  </PageContextProvider>
-);
+  );
+};
 
 /** Every page loads it, because the page after a successful submission deletes the draft. */
 const DraftScript = () => {
-  const pageContext = usePageContext();
-  const { draft } = formMessages[pageContext.language];
+  const { language, viewer, postedForm } = usePageContext();
+  const { draft } = formMessages[language];
   return (
     <script
       src={assetPaths.draft}
       defer
-      data-owner={pageContext.viewer?.person.id}
-      data-posted={pageContext.postedForm && ""}
+      data-owner={viewer?.person.id}
+      data-posted={postedForm && ""}
       data-restored={draft.restored}
       data-saved-since={draft.savedSince}
       data-discard={draft.discard}
@@ -86,18 +78,18 @@ const DraftScript = () => {
 
 /** The footer: the product's purpose, the help line and the trial edition warning. */
 const SiteFooter = () => {
-  const pageContext = usePageContext();
-  const messages = uiMessages[pageContext.language];
+  const { language, helpLine, mock } = usePageContext();
+  const messages = uiMessages[language];
   return (
     <footer class="site">
       <div class="bar">
         <p>{messages.purpose}</p>
-        {pageContext.helpLine !== undefined && (
+        {helpLine !== undefined && (
           <p>
-            {messages.help} <HelpLine line={pageContext.helpLine} />
+            {messages.help} <HelpLine line={helpLine} />
           </p>
         )}
-        {pageContext.mock && (
+        {mock && (
           <p class="mock">
             <Icon name="alert" /> {messages.mock}
           </p>
@@ -178,14 +170,14 @@ const ariaCurrent = (path: string, href: string) => {
 
 /** A button that reloads the current page in the other language. */
 const LanguageSwitch = () => {
-  const pageContext = usePageContext();
-  const other = pageContext.language === "vi" ? "en" : "vi";
+  const { language, path } = usePageContext();
+  const other = language === "vi" ? "en" : "vi";
   return (
     <form method="post" action={routes.language()}>
-      <input type="hidden" name="to" value={pageContext.path} />
+      <input type="hidden" name="to" value={path} />
       <input type="hidden" name="language" value={other} />
       <button class="plain" type="submit" lang={other}>
-        {uiMessages[pageContext.language].otherLanguage}
+        {uiMessages[language].otherLanguage}
       </button>
     </form>
   );

@@ -5,12 +5,9 @@ const context = createContext<PageContext | undefined>(undefined);
 
 export const PageContextProvider = context.Provider;
 
-/**
- * Returns the context that the surrounding `Layout` was given. A component that renders `Layout`
- * is outside it, and takes `pageContext` as a prop.
- */
+/** Returns the context that `htmlReply` was given. Call it only while a page is being rendered. */
 export function usePageContext(): PageContext {
   const pageContext = useContext(context);
-  if (!pageContext) throw new Error("usePageContext was called outside Layout");
+  if (!pageContext) throw new Error("usePageContext was called outside a page");
   return pageContext;
 }

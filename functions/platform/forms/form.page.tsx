@@ -90,7 +90,7 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
   if (!definition) throw new Error(`The form has no field ${name}`);
   const { control } = definition;
   const { label, hint, optional } = control;
-  const props = { language, name, label, hint, optional, errors };
+  const props = { name, label, hint, optional, errors };
   const value = convertLegacyFont(input.get(name) ?? "");
   const result = definition.read(input, name, language);
   const understood = "error" in result ? undefined : result.understood;

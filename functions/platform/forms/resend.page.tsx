@@ -3,20 +3,20 @@ import { ResendForm, TypedTexts } from "../components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../components/layout.tsx";
 import { SignInForm } from "../components/forms/sign-in-form.tsx";
 import { problemMessages } from "../messages/problems.messages.ts";
-import type { PageContext } from "../pure/page-context.ts";
 import { formMessages } from "./form.messages.ts";
 import { type KeptInput, listTypedTexts } from "./kept-input.rules.ts";
+import { usePageContext } from "../components/use-page-context.ts";
 
-type Props = { readonly pageContext: PageContext; readonly kept: KeptInput };
+type Props = { readonly kept: KeptInput };
 
 /** Asks a person whose session ended to sign in, and carries their submission along. */
-export const SessionEndedPage = ({ pageContext, kept }: Props) => {
-  const { language } = pageContext;
+export const SessionEndedPage = ({ kept }: Props) => {
+  const { language } = usePageContext();
   const { title } = problemMessages[language].problems["signed-out"];
   // A form without text is a button, whose path may have no page to return to.
   const returnTo = listTypedTexts(kept.fields).length > 0 ? kept.action : "/";
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead title={title} lead={formMessages[language].sessionEnded} />
       <SignInForm returnTo={returnTo} kept={kept} />
       <TypedTexts form={kept.fields} />
@@ -25,11 +25,11 @@ export const SessionEndedPage = ({ pageContext, kept }: Props) => {
 };
 
 /** Shows a signed-in person their unsent submission. Nothing is done until they send it again. */
-export const ResendPage = ({ pageContext, kept }: Props) => {
-  const { language, csrfToken } = pageContext;
+export const ResendPage = ({ kept }: Props) => {
+  const { language, csrfToken } = usePageContext();
   const messages = formMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.resendTitle}>
+    <Layout title={messages.resendTitle}>
       <PageHead title={messages.resendTitle} lead={messages.resendLead} />
       <TypedTexts form={kept.fields} />
       <ResendForm kept={kept} csrfToken={csrfToken} />

@@ -1,5 +1,5 @@
 import { htmlReply, type Markup, type Reply, seeOther } from "../reply.ts";
-import type { ParsedRequest } from "../request.ts";
+import type { PageRequest } from "../page.ts";
 import {
   type FieldInput,
   type FieldMessages,
@@ -35,18 +35,20 @@ type FormSpec<F extends Fields> = {
  * 422 for errors and 409 for a concurrent edit.
  */
 export async function serveForm<F extends Fields>(
-  request: Pick<ParsedRequest, "method" | "form">,
+  request: Pick<PageRequest, "method" | "form" | "pageContext">,
   { form, stored, defaults, isGoingBack, render, save }: FormSpec<F>,
 ): Promise<Reply> {
+  const show = (state: FormState<F>, status?: number) =>
+    htmlReply(request.pageContext, render, state, status);
   if (request.method === "GET") {
     const input = toFormInput({ ...stored, ...defaults });
-    return htmlReply(render({ ...(stored ? form.edit(stored) : form.blank()), input }));
+    return show({ ...(stored ? form.edit(stored) : form.blank()), input });
   }
   const posted = form.parse(request.form, stored);
-  if (isGoingBack) return htmlReply(render({ ...posted, errors: [] }));
-  if (!posted.values) return htmlReply(render(posted), posted.status);
+  if (isGoingBack) return show({ ...posted, errors: [] });
+  if (!posted.values) return show(posted, posted.status);
   const result = await save(posted.values, posted);
   if (typeof result === "string") return seeOther(result);
   if (!("errors" in result)) return result;
-  return htmlReply(render(withErrors(posted, result.errors)), result.status ?? 422);
+  return show(withErrors(posted, result.errors), result.status ?? 422);
 }

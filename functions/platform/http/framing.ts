@@ -2,7 +2,7 @@ import { allowFraming } from "../middleware/security-headers.ts";
 import { htmlReply, type Reply } from "../reply.ts";
 
 /** Like `htmlReply`, for a page that shows documents in frames. */
-export const htmlReplyWithFrames = async (...page: Parameters<typeof htmlReply>): Promise<Reply> =>
+export const htmlReplyWithFrames: typeof htmlReply = async (...page) =>
   allowFraming(await htmlReply(...page), { hasFrames: true });
 
 /** Whether a request asks for the version of a document or page that is shown in a frame. */

@@ -32,7 +32,7 @@ export const verifyCsrfToken = (
     const kept = event.viewer && token !== null ? await keepInput(request) : undefined;
     if (!kept) throw new Forbidden("The CSRF token is missing or invalid");
     const pageContext = buildPageContext(request, secret, event.viewer);
-    return htmlReply(ResendPage({ pageContext, kept }), 403);
+    return htmlReply(pageContext, ResendPage, { kept }, 403);
   },
 });
 

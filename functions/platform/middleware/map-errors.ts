@@ -11,6 +11,7 @@ import type { KeptInput } from "../forms/kept-input.rules.ts";
 import { keepInput } from "../forms/kept-input.ts";
 import { InvalidInput } from "../pure/errors.ts";
 import { parseHttpEvent } from "../request.ts";
+import { minimalPageContext } from "../pure/page-context.ts";
 
 /** `negotiated` is an error page, or problem details for a client that prefers JSON. */
 export type ErrorFormat = "negotiated" | "json";
@@ -59,7 +60,8 @@ const errorPage = async (
   const { cookies = [] } = event;
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
   const input = await readSubmission(event);
-  return htmlReply(ProblemPage({ language, problem, helpLine: readHelpLine(), input }), status);
+  const pageContext = minimalPageContext(language, readHelpLine());
+  return htmlReply(pageContext, ProblemPage, { problem, input }, status);
 };
 
 const readSubmission = async (event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> => {

@@ -9,6 +9,7 @@ import { requestOf, type RouteMiddleware } from "./route-event.ts";
 import { buildPageContext } from "../http/build-page-context.ts";
 import { keepInput } from "../forms/kept-input.ts";
 import { SessionEndedPage } from "../forms/resend.page.tsx";
+import { minimalPageContext } from "../pure/page-context.ts";
 
 /** Returns the session cookie's value, or an empty string. */
 export const sessionCookieOf = ({ cookies }: ParsedRequest): string => cookies["session"] ?? "";
@@ -49,10 +50,12 @@ export const requireSignIn = (): RouteMiddleware => ({
     const kept = await keepInput(request);
     if (kept) {
       const pageContext = buildPageContext(request, "", undefined);
-      return htmlReply(SessionEndedPage({ pageContext, kept }), 401);
+      return htmlReply(pageContext, SessionEndedPage, { kept }, 401);
     }
     return htmlReply(
-      ProblemPage({ language, problem: "signed-out", helpLine: readHelpLine() }),
+      minimalPageContext(language, readHelpLine()),
+      ProblemPage,
+      { problem: "signed-out" },
       401,
     );
   },

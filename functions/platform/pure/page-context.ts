@@ -24,6 +24,15 @@ export type PageContext = {
   readonly demoPeople?: string | undefined;
 };
 
+/** The context of a page that shows nothing of the request, such as an error page. */
+export const minimalPageContext = (language: Language, helpLine?: string): PageContext => ({
+  language,
+  path: "/",
+  csrfToken: "",
+  mock: false,
+  helpLine,
+});
+
 /** Returns the page's path without its query string, as the base of its forms and links. */
 export const pagePathname = ({ path }: Pick<PageContext, "path">): string =>
   path.split("?")[0] ?? path;

@@ -5,18 +5,19 @@ import { HelpLine } from "../components/help-line.tsx";
 import { Layout, PageHead } from "../components/layout.tsx";
 import { Notice } from "../components/notice.tsx";
 import { SignInForm } from "../components/forms/sign-in-form.tsx";
-import type { PageContext } from "../pure/page-context.ts";
 import { homeMessages } from "./home.messages.ts";
+import { usePageContext } from "../components/use-page-context.ts";
 
 /**
  * The home page: sign in, verify a decision or view nominees. A signed-in viewer sees it only if
  * they hold no seat.
  */
-export const HomePage = ({ pageContext }: { readonly pageContext: PageContext }) => {
+export const HomePage = () => {
+  const pageContext = usePageContext();
   const { language, viewer } = pageContext;
   const messages = homeMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <PageHead title={messages.title} lead={messages.lead} />
       {viewer ? (
         <Notice kind="warning" title={messages.noSeat(viewer.person.name)}>
@@ -36,7 +37,6 @@ export const HomePage = ({ pageContext }: { readonly pageContext: PageContext })
         <p>{messages.verifyLead}</p>
         <form method="get" action={routes.verify()}>
           <TextField
-            language={language}
             name="number"
             label={messages.number}
             hint={messages.numberHint}
@@ -44,7 +44,6 @@ export const HomePage = ({ pageContext }: { readonly pageContext: PageContext })
             inputmode="numeric"
           />
           <TextField
-            language={language}
             name="year"
             label={messages.year}
             width="short"

@@ -60,7 +60,7 @@ export async function appointPerson(deps: AppointDeps, request: SignedInRequest)
     guardedRole !== undefined &&
     (await needsSecondApproval(deps, { role: guardedRole }, viewer.person));
   const { language } = pageContext;
-  const pageProps = { pageContext, organisation, fromList, needsApproval };
+  const pageProps = { organisation, fromList, needsApproval };
   return serveForm(request, {
     form: appointForm(language, roles),
     defaults: {

@@ -2,14 +2,14 @@ import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import { appointMessages } from "./appoint.messages.ts";
 import type { appointForm } from "../seats/appoint.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly organisation: Organisation;
   readonly form: StateOf<typeof appointForm>;
   /** The viewer came from the registry list and returns there afterwards. */
@@ -19,16 +19,11 @@ type Props = {
 };
 
 /** Renders the form that assigns a person roles at an organisation, effective today. */
-export const AppointPage = ({
-  pageContext,
-  organisation,
-  form,
-  fromList,
-  needsApproval,
-}: Props) => {
+export const AppointPage = ({ organisation, form, fromList, needsApproval }: Props) => {
+  const pageContext = usePageContext();
   const messages = appointMessages[pageContext.language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={organisation.name} lead={messages.lead} />
       <ConfirmStep

@@ -10,7 +10,6 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import {
   blocsPath,
   newBlocSessionPath,
@@ -28,7 +27,6 @@ export type BlocRow = BlocProgress & {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly alliance: Organisation;
   readonly year: number;
   readonly years: readonly number[];
@@ -51,8 +49,9 @@ const stateShapes: Readonly<Record<BlocProgress["state"], IconName>> = {
 };
 
 export const BlocsPage = (props: Props) => {
-  const { pageContext, alliance, year, season, rows, unplaced, isReviewer } = props;
-  const messages = blocMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { alliance, year, season, rows, unplaced, isReviewer } = props;
+  const messages = blocMessages[language];
   const pathOf = (other: number) => blocsPath({ allianceId: alliance.id, year: other });
   const sum = (count: (row: BlocRow) => number) =>
     rows.reduce((total, row) => total + count(row), 0);
@@ -65,7 +64,7 @@ export const BlocsPage = (props: Props) => {
       .map((one) => ({ href: pathOf(one), text: messages.year(one) })),
   ];
   return (
-    <Layout pageContext={pageContext} title={messages.title(year)} width="board">
+    <Layout title={messages.title(year)} width="board">
       <PageHead
         title={messages.title(year)}
         caption={alliance.name}
@@ -182,8 +181,9 @@ const Actions = ({ row, season, alliance, isReviewer }: Props & { readonly row: 
   );
 };
 
-const SetUp = ({ pageContext, alliance, year, years, canCopy }: Props) => {
-  const messages = blocMessages[pageContext.language];
+const SetUp = ({ alliance, year, years, canCopy }: Props) => {
+  const { language } = usePageContext();
+  const messages = blocMessages[language];
   return (
     <>
       {canCopy && (

@@ -79,20 +79,17 @@ export async function showBlocs(
       )
     : [];
   const years = [thisYear - 1, thisYear, thisYear + 1];
-  return htmlReply(
-    BlocsPage({
-      pageContext,
-      alliance,
-      year,
-      years,
-      seasons,
-      season,
-      rows,
-      canCopy,
-      unplaced,
-      isReviewer: reviewed !== undefined,
-    }),
-  );
+  return htmlReply(pageContext, BlocsPage, {
+    alliance,
+    year,
+    years,
+    seasons,
+    season,
+    rows,
+    canCopy,
+    unplaced,
+    isReviewer: reviewed !== undefined,
+  });
 }
 
 async function loadOfficerAlliance(

@@ -78,7 +78,7 @@ export function editBloc(deps: EditDeps, request: SignedInRequest): Promise<Repl
         members: before.members,
       },
       defaults: before ? undefined : { leader: allianceId },
-      render: (state) => BlocPage({ pageContext, year: stored, form: state, isNew: !before }),
+      render: (state) => BlocPage({ year: stored, form: state, isNew: !before }),
       save: async ({ name, leader, deputy, members: kept = [], dissolve }) => {
         if (added.unknown !== undefined)
           return { errors: { added: blocMessages[language].form.unknown(added.unknown) } };

@@ -1,24 +1,25 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { clusterMessages } from "./cluster.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly year: number;
   readonly form: FormState;
 };
 
 /** Renders the form that sets a cluster's members, leader and deputy for a year. */
-export const ClusterPage = ({ pageContext, year, form }: Props) => {
+export const ClusterPage = ({ year, form }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = clusterMessages[language];
   const title = messages.title(year);
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <FormProblems form={form} />
       <PageHead title={title} lead={messages.lead} />
       <ConfirmStep

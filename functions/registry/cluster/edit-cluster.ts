@@ -64,7 +64,7 @@ export function editCluster(
     return serveForm(request, {
       form: clusterForm(pageContext.language, context),
       stored,
-      render: (state) => ClusterPage({ pageContext, year, form: state }),
+      render: (state) => ClusterPage({ year, form: state }),
       save: async (values) => {
         const cluster = toCluster(values, context);
         const before = yearClusters.find((other) => other.id === cluster.id);

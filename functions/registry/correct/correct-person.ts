@@ -59,7 +59,6 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest)
       findGuardedSeat(deps, viewer, person, seats),
     ]);
     const pageProps = {
-      pageContext,
       seats,
       name: person.name,
       approvers: guarded?.approvers ?? [],

@@ -2,14 +2,14 @@ import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { correctPersonMessages } from "./correct.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   /** The name currently in the registry. */
   readonly name: string;
   readonly seats: readonly PersonRole[];
@@ -23,12 +23,13 @@ type Props = {
 };
 
 /** Renders the form that corrects a person's name or email address. Their roles are unaffected. */
-export const CorrectPersonPage = ({ pageContext, name, seats, form, values, approvers }: Props) => {
+export const CorrectPersonPage = ({ name, seats, form, values, approvers }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = correctPersonMessages[language];
   const roles = seats.map(({ role }) => registryMessages[language].roleNames[role]);
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={name} lead={messages.lead} />
       <p>

@@ -57,7 +57,6 @@ export function answerEntry(
     const definition = reasonForm(pageContext.language);
     const together = await loadGrantedTogether(deps, entry);
     const props = {
-      pageContext,
       entry,
       unit: scope.unit,
       actions,
@@ -66,13 +65,13 @@ export function answerEntry(
     };
     if (form.has("remove")) {
       if (entry.state !== "draft")
-        return htmlReply(EntryPage({ ...props, problem: "changed" }), 409);
+        return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
       await removePage(deps, entry, form.get("remove"));
       return seeOther(path);
     }
     if (!form.has("action") && actions.includes("confirm")) {
       const confirmation = confirmForm(pageContext.language, together.length).parse(form);
-      return htmlReply(EntryPage({ ...props, confirmation }), 422);
+      return htmlReply(pageContext, EntryPage, { ...props, confirmation }, 422);
     }
     const move = moves.find(({ action }) => action === form.get("action"));
     if (!move)
@@ -82,7 +81,7 @@ export function answerEntry(
       throw new Forbidden(`The viewer may not confirm or refuse entry ${entry.id}`);
     if (entry.state === state) return seeOther(path);
     if (!actions.includes(action))
-      return htmlReply(EntryPage({ ...props, problem: "changed" }), 409);
+      return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
     if (action === "send" && listScanPages(entry).length === 0)
       return seeOther(`${path}?said=no-scan`);
     // This entry stands for the others in the list of waiting work, so it is confirmed last.
@@ -94,11 +93,12 @@ export function answerEntry(
       return seeOther(`${path}?said=more`);
     const isDuplicate = async () =>
       action === "confirm" && (await findRecordedDuplicate(deps, entry)) !== undefined;
-    if (await isDuplicate()) return htmlReply(EntryPage({ ...props, problem: "duplicate" }), 409);
+    if (await isDuplicate())
+      return htmlReply(pageContext, EntryPage, { ...props, problem: "duplicate" }, 409);
     const needsReason = action === "refuse" || entry.state === "confirmed";
     const posted = needsReason ? definition.parse(form) : undefined;
     if (posted && !posted.values)
-      return htmlReply(EntryPage({ ...props, form: posted }), posted.status);
+      return htmlReply(pageContext, EntryPage, { ...props, form: posted }, posted.status);
 
     const act = { by: viewer.person, at: deps.clock.now(), ...posted?.values };
     const next = { ...entry, state, [recordedAs]: act };

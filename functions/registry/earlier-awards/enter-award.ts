@@ -52,8 +52,7 @@ export function enterAward(
     return serveForm(request, {
       form: entryForm(language, unit.name, toLocalDate(at)),
       defaults: method === "GET" ? await loadDefaults() : undefined,
-      render: (state) =>
-        UnitEntriesPage({ pageContext, unit, entries, nominationId, form: state, id }),
+      render: (state) => UnitEntriesPage({ unit, entries, nominationId, form: state, id }),
       save: async (values) => {
         const entry: EarlierAward = {
           id,

@@ -1,5 +1,4 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
@@ -12,7 +11,6 @@ import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import type { entryForm } from "./entry-form.rules.ts";
 
@@ -34,12 +32,11 @@ export const EntryStateTag = ({ entry: { state } }: { readonly entry: EarlierAwa
 type Row = { readonly entry: EarlierAward; readonly unit?: Organisation };
 
 const EntryTable = (props: {
-  readonly language: Language;
   readonly rows: readonly Row[];
   readonly caption: string;
   readonly empty: string;
 }) => {
-  const { language } = props;
+  const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   return (
     <DataTable
@@ -75,7 +72,6 @@ const EntryTable = (props: {
 };
 
 type UnitProps = {
-  readonly pageContext: PageContext;
   readonly unit: Organisation;
   readonly entries: readonly EarlierAward[];
   readonly form: StateOf<typeof entryForm>;
@@ -85,23 +81,15 @@ type UnitProps = {
   readonly nominationId: string | undefined;
 };
 
-export const UnitEntriesPage = ({
-  pageContext,
-  unit,
-  entries,
-  form,
-  id,
-  nominationId,
-}: UnitProps) => {
-  const { language } = pageContext;
+export const UnitEntriesPage = ({ unit, entries, form, id, nominationId }: UnitProps) => {
+  const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={unit.name} lead={messages.lead} />
       <h2>{messages.entered}</h2>
       <EntryTable
-        language={language}
         rows={entries.map((entry) => ({ entry }))}
         caption={messages.entered}
         empty={messages.none}
@@ -147,7 +135,6 @@ export const UnitEntriesPage = ({
 };
 
 type ToConfirmProps = {
-  readonly pageContext: PageContext;
   /** The units of which the viewer is an officer. */
   readonly units: readonly Organisation[];
   /** Undefined if the viewer confirms nothing. */
@@ -155,21 +142,14 @@ type ToConfirmProps = {
 };
 
 /** Renders the entries that wait for the viewer, and links to the units that the viewer enters for. */
-export const EntriesToConfirmPage = ({ pageContext, units, waiting }: ToConfirmProps) => {
-  const { language } = pageContext;
+export const EntriesToConfirmPage = ({ units, waiting }: ToConfirmProps) => {
+  const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   const title = waiting ? messages.toConfirm : messages.title;
   return (
-    <Layout pageContext={pageContext} title={title} width="board">
+    <Layout title={title} width="board">
       <PageHead title={title} />
-      {waiting && (
-        <EntryTable
-          language={language}
-          rows={waiting}
-          caption={title}
-          empty={messages.nothingToConfirm}
-        />
-      )}
+      {waiting && <EntryTable rows={waiting} caption={title} empty={messages.nothingToConfirm} />}
       {units.map(({ id, name }) => (
         <p>
           <a href={routes.unitEarlierAwards(id)}>{messages.forUnit(name)}</a>

@@ -17,16 +17,15 @@ import {
   type PresignedUploadForm,
   UploadForm,
 } from "../../platform/components/forms/upload-form.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { EntryAction } from "../units/earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { confirmForm } from "./entry-form.rules.ts";
 import { EntryStateTag } from "./entry-lists.page.tsx";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly entry: EarlierAward;
   readonly unit: Organisation;
   readonly actions: readonly EntryAction[];
@@ -45,7 +44,8 @@ type Props = {
 
 /** Renders an entered award: its facts, its scan, who handled it, and the viewer's actions. */
 export const EntryPage = (props: Props) => {
-  const { pageContext, entry, unit, form, upload, refresh, problem } = props;
+  const pageContext = usePageContext();
+  const { entry, unit, form, upload, refresh, problem } = props;
   const { language } = pageContext;
   const messages = earlierAwardMessages[language];
   const { fields } = messages;
@@ -54,7 +54,6 @@ export const EntryPage = (props: Props) => {
   const isClosed = entry.state === "refused" || entry.state === "withdrawn";
   return (
     <Layout
-      pageContext={pageContext}
       title={title}
       {...(upload && { script: "upload" as const })}
       {...(refresh !== undefined && { refresh: { seconds: 2, to: refresh } })}
@@ -111,8 +110,8 @@ export const EntryPage = (props: Props) => {
 
 const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
 
-const Scan = ({ pageContext, entry, form, upload }: Props) => {
-  const { language } = pageContext;
+const Scan = ({ entry, form, upload }: Props) => {
+  const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   const pages = listScanPages(entry);
   const last = entry.files.at(-1);
@@ -153,7 +152,6 @@ const Scan = ({ pageContext, entry, form, upload }: Props) => {
         <>
           <p class="hint">{messages.scanHint}</p>
           <UploadForm
-            language={language}
             name="scan"
             label={messages.scan}
             accept={scanTypes}
@@ -167,12 +165,13 @@ const Scan = ({ pageContext, entry, form, upload }: Props) => {
 };
 
 const Actions = (props: Props) => {
-  const { pageContext, entry, actions, form } = props;
+  const { language } = usePageContext();
+  const { entry, actions, form } = props;
   const {
     together,
-    confirmation = confirmForm(pageContext.language, together.length).blank({ together: "yes" }),
+    confirmation = confirmForm(language, together.length).blank({ together: "yes" }),
   } = props;
-  const messages = earlierAwardMessages[pageContext.language];
+  const messages = earlierAwardMessages[language];
   const renderForm = (action: EntryAction, kind: ButtonKind, needsReason = false) => (
     <Form form={form}>
       {needsReason && <FormFields form={form} />}
@@ -196,7 +195,7 @@ const Actions = (props: Props) => {
             <ol>
               {together.map(({ name, granted }) => (
                 <li>
-                  {name}: {granted && shortAwardName(granted.award)[pageContext.language]}
+                  {name}: {granted && shortAwardName(granted.award)[language]}
                 </li>
               ))}
             </ol>

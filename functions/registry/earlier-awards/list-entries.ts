@@ -31,9 +31,10 @@ export async function listEntries(
     deps.registry.findOrganisations(ids),
     listEarlierAwardsToConfirm(deps, viewer),
   ]);
-  return htmlReply(
-    EntriesToConfirmPage({ pageContext, units, waiting: isConfirmer ? waiting : undefined }),
-  );
+  return htmlReply(pageContext, EntriesToConfirmPage, {
+    units,
+    waiting: isConfirmer ? waiting : undefined,
+  });
 }
 
 export const handler = page({

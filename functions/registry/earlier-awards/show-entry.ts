@@ -35,27 +35,20 @@ export async function showEntry(
   const isChecking = isDraft && query.get("sent") === String(entry.version);
   const reloads = Number(query.get("try") ?? 0);
   const isWaitingForCheck = isChecking && reloads < maxReloads;
-  return htmlReply(
-    EntryPage({
-      pageContext,
-      entry,
-      unit: scope.unit,
-      actions: listEntryActions(viewer, scope, entry),
-      together: entry.state === "waiting" ? await loadGrantedTogether(deps, entry) : [],
-      hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
-      form: reasonForm(pageContext.language).blank(),
-      upload:
-        isDraft && !isWaitingForCheck
-          ? await deps.files.createUploadForm(
-              entry.id,
-              "evidence",
-              `${deps.publicUrl}${uploadPath}`,
-            )
-          : undefined,
-      refresh: isWaitingForCheck ? `${uploadPath}&try=${reloads + 1}` : undefined,
-      problem: isChecking && !isWaitingForCheck ? "slow" : findProblem(query, entry),
-    }),
-  );
+  return htmlReply(pageContext, EntryPage, {
+    entry,
+    unit: scope.unit,
+    actions: listEntryActions(viewer, scope, entry),
+    together: entry.state === "waiting" ? await loadGrantedTogether(deps, entry) : [],
+    hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
+    form: reasonForm(pageContext.language).blank(),
+    upload:
+      isDraft && !isWaitingForCheck
+        ? await deps.files.createUploadForm(entry.id, "evidence", `${deps.publicUrl}${uploadPath}`)
+        : undefined,
+    refresh: isWaitingForCheck ? `${uploadPath}&try=${reloads + 1}` : undefined,
+    problem: isChecking && !isWaitingForCheck ? "slow" : findProblem(query, entry),
+  });
 }
 
 const findProblem = (query: URLSearchParams, { state }: EarlierAward): "noScan" | undefined =>

@@ -4,7 +4,8 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { registryMessages } from "../editing/registry.messages.ts";
@@ -14,7 +15,6 @@ import { endRoleMessages } from "./end-role.messages.ts";
 type Nominees = { readonly names: readonly string[]; readonly hasMore: boolean };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly seat: Seat;
   readonly organisation: string;
   readonly holders: readonly { readonly id: string; readonly name: string }[];
@@ -36,15 +36,15 @@ type Props = {
 
 /** Renders the form that ends a role without a successor, warning about any vacancy it leaves. */
 export const EndRolePage = (props: Props) => {
-  const { pageContext, seat, organisation, holders, form, vacancy, approvers } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { seat, organisation, holders, form, vacancy, approvers } = props;
   const messages = endRoleMessages[language];
   const blocker =
     (holders.length === 0 && ("nobody" as const)) ||
     (vacancy === "administrator" && ("last" as const)) ||
     (approvers?.length === 0 && ("alone" as const));
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead
         title={messages.title}
@@ -84,8 +84,9 @@ const maxNamesShown = 5;
 const listFirst = (names: readonly string[]): string =>
   [...names.slice(0, maxNamesShown), ...(names.length > maxNamesShown ? ["…"] : [])].join("; ");
 
-const OpenDrafts = ({ pageContext, vacancy, drafts: { names, hasMore } }: Props) => {
-  const messages = endRoleMessages[pageContext.language];
+const OpenDrafts = ({ vacancy, drafts: { names, hasMore } }: Props) => {
+  const { language } = usePageContext();
+  const messages = endRoleMessages[language];
   return names.length === 0 ? null : (
     <p>
       {messages.drafts(names.length, hasMore, listFirst(names))}{" "}
@@ -94,8 +95,9 @@ const OpenDrafts = ({ pageContext, vacancy, drafts: { names, hasMore } }: Props)
   );
 };
 
-const HeldWork = ({ pageContext, seat: { role }, held: { names, hasMore } }: Props) => {
-  const messages = endRoleMessages[pageContext.language];
+const HeldWork = ({ seat: { role }, held: { names, hasMore } }: Props) => {
+  const { language } = usePageContext();
+  const messages = endRoleMessages[language];
   if (!holdsStages(role) || names.length === 0) return null;
   return (
     <p>
@@ -104,7 +106,8 @@ const HeldWork = ({ pageContext, seat: { role }, held: { names, hasMore } }: Pro
   );
 };
 
-const EndRoleForm = ({ pageContext, seat, form, approvers, formVersion, back }: Props) => {
+const EndRoleForm = ({ seat, form, approvers, formVersion, back }: Props) => {
+  const pageContext = usePageContext();
   const messages = endRoleMessages[pageContext.language];
   return (
     <ConfirmStep

@@ -71,7 +71,6 @@ export async function endRole(
   const back = administrator ? routes.registry() : routes.registryOrganisation(organisationId);
   const redirect = seeOther(`${back}?said=ended`);
   const pageProps = {
-    pageContext,
     seat,
     organisation: organisation.name,
     back,
@@ -91,7 +90,9 @@ export async function endRole(
   };
   const rejectLastAdministrator = () =>
     htmlReply(
-      EndRolePage({ ...pageProps, form: definition.parse(form), vacancy: "administrator" }),
+      pageContext,
+      EndRolePage,
+      { ...pageProps, form: definition.parse(form), vacancy: "administrator" },
       409,
     );
   const from = holders.find((entry) => entry.person.id === leavingId);
@@ -145,7 +146,7 @@ export async function endRole(
       });
       return proposed.outcome === "proposed"
         ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-        : htmlReply(EndRolePage({ ...pageProps, form: posted, approvers: [] }), 409);
+        : htmlReply(pageContext, EndRolePage, { ...pageProps, form: posted, approvers: [] }, 409);
     },
   });
 }

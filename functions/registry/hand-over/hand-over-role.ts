@@ -59,14 +59,13 @@ export async function handOverRole(deps: HandOverDeps, request: AuthorisedReques
   const by = { person: viewer.person, seat: administrator };
   const definition = handOverForm(pageContext.language, seat.role, people, needsApproval);
   const pageProps = {
-    pageContext,
     seat,
     organisation: organisation.name,
     holders: people,
     ...(needsApproval && approvalProps),
   };
   if (people.length === 0)
-    return htmlReply(HandOverPage({ ...pageProps, form: definition.blank() }));
+    return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
 
   const existingSuccessor =
     method === "GET" || needsApproval ? undefined : findCompletedHandOver(form, people);
@@ -112,7 +111,12 @@ export async function handOverRole(deps: HandOverDeps, request: AuthorisedReques
         const proposed = await proposeChange(deps, proposalInput);
         return proposed.outcome === "proposed"
           ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-          : htmlReply(HandOverPage({ ...pageProps, form: posted, approvers: [] }), 409);
+          : htmlReply(
+              pageContext,
+              HandOverPage,
+              { ...pageProps, form: posted, approvers: [] },
+              409,
+            );
       }
       const givenBy = [viewer.person.id];
       const occasion = idempotencyKeyFor(deps, seat, holding.person, next);

@@ -4,14 +4,14 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { seatMessages } from "../../votes/seats/seats.messages.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly seat: Seat;
   readonly organisation: string;
   /** The role's current holders. */
@@ -25,11 +25,12 @@ type Props = {
 
 /** Renders the form that hands a role over from its holder to a successor, effective today. */
 export const HandOverPage = (props: Props) => {
-  const { pageContext, seat, organisation, holders, form } = props;
-  const registryText = registryMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { seat, organisation, holders, form } = props;
+  const registryText = registryMessages[language];
   const messages = registryText.handOver;
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead
         title={messages.title}
@@ -65,7 +66,8 @@ const BlockedNotice = ({ title, next, back }: BlockedNoticeProps) => (
   </Notice>
 );
 
-const HandOverForm = ({ pageContext, seat, form, approvers, formVersion }: Props) => {
+const HandOverForm = ({ seat, form, approvers, formVersion }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = registryMessages[language].handOver;
   return (

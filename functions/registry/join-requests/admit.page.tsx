@@ -4,10 +4,10 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { UnitMatch } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState, StateOf } from "../../platform/forms/form.rules.ts";
 import type { confirmJoinForm } from "./admit.rules.ts";
@@ -16,7 +16,6 @@ import { admitMessages } from "./admit.messages.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 export type JoinRequestView = {
-  readonly pageContext: PageContext;
   readonly unit: Organisation;
   readonly joining: JoinRecord;
   readonly applicant: Person;
@@ -42,12 +41,13 @@ type Props = JoinRequestView & {
  * refuse it with a reason.
  */
 export const JoinRequestPage = (props: Props) => {
-  const { pageContext, joining, form, refusalForm, duplicate, matchedBy, changed } = props;
+  const pageContext = usePageContext();
+  const { joining, form, refusalForm, duplicate, matchedBy, changed } = props;
   const { language } = pageContext;
   const messages = admitMessages[language];
   const formatDay = (instant: string) => formatLongDate(toLocalDate(instant), language);
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <FormProblems form={refusalForm} />
       {changed === true && (
@@ -84,17 +84,13 @@ export const JoinRequestPage = (props: Props) => {
           </Button>
         </div>
       </Form>
-      <BackLink pageContext={pageContext} />
+      <BackLink />
     </Layout>
   );
 };
 
-const ApplicantDetails = ({
-  pageContext: { language },
-  unit,
-  joining,
-  applicant,
-}: JoinRequestView) => {
+const ApplicantDetails = ({ unit, joining, applicant }: JoinRequestView) => {
+  const { language } = usePageContext();
   const messages = admitMessages[language];
   return (
     <SummaryList
@@ -110,15 +106,15 @@ const ApplicantDetails = ({
 };
 
 const DuplicateNotice = ({
-  pageContext,
   duplicate,
   matchedBy,
   officers,
 }: Props & { readonly duplicate: Organisation }) => {
-  const messages = admitMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = admitMessages[language];
   return (
     <Notice kind="warning" title={messages.duplicateTitle(duplicate.name)}>
-      <p>{describeUnit(duplicate, pageContext.language)}</p>
+      <p>{describeUnit(duplicate, language)}</p>
       <p>{matchedBy === "number" ? messages.duplicate : messages.similar}</p>
       <p>{officers.length > 0 ? messages.officers(officers.join(", ")) : messages.noOfficers}</p>
       {matchedBy === "number" && <p>{messages.different}</p>}
@@ -131,13 +127,13 @@ const DuplicateNotice = ({
  * request.
  */
 export const JoinRequestOutcomePage = (view: JoinRequestView) => {
-  const { pageContext, unit, joining } = view;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { unit, joining } = view;
   const messages = admitMessages[language];
   const { answer } = joining;
   const title = answer ? messages[answer.given](unit.name) : messages.own;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead title={title} />
       {answer ? (
         <Notice
@@ -151,7 +147,7 @@ export const JoinRequestOutcomePage = (view: JoinRequestView) => {
         <p>{messages.ownNext}</p>
       )}
       <ApplicantDetails {...view} />
-      <BackLink pageContext={pageContext} />
+      <BackLink />
     </Layout>
   );
 };
@@ -159,9 +155,11 @@ export const JoinRequestOutcomePage = (view: JoinRequestView) => {
 /**
  * Link back to the list, for signed-in viewers only and not for those who followed an emailed link.
  */
-const BackLink = ({ pageContext }: Pick<JoinRequestView, "pageContext">) =>
-  pageContext.viewer ? (
+const BackLink = () => {
+  const { viewer, language } = usePageContext();
+  return viewer ? (
     <p>
-      <a href={routes.registryOrganisations()}>{admitMessages[pageContext.language].back}</a>
+      <a href={routes.registryOrganisations()}>{admitMessages[language].back}</a>
     </p>
   ) : null;
+};

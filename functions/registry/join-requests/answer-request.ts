@@ -46,10 +46,10 @@ export async function answerJoinRequest(
   const applicant = unit?.joining && (await deps.registry.findPerson(unit.joining.personId));
   if (!unit?.joining || !applicant)
     throw new NotFound("Join request or its applicant was not found");
-  const view: JoinRequestView = { pageContext, unit, joining: unit.joining, applicant };
+  const view: JoinRequestView = { unit, joining: unit.joining, applicant };
   const redirect = seeOther(pageContext.path);
   if (unit.joining.answer || !manager || mayBeSamePerson(applicant, manager.person)) {
-    return method === "POST" ? redirect : htmlReply(JoinRequestOutcomePage(view));
+    return method === "POST" ? redirect : htmlReply(pageContext, JoinRequestOutcomePage, view);
   }
   const { language } = pageContext;
   const verdict = form.getAll("answer").join();
@@ -82,10 +82,15 @@ export async function answerJoinRequest(
     officers: officers.map(({ name }) => name),
   };
   if (!details && !refusal?.values)
-    return htmlReply(JoinRequestPage(pageProps), (confirmation ?? refusal)?.status ?? 200);
+    return htmlReply(
+      pageContext,
+      JoinRequestPage,
+      pageProps,
+      (confirmation ?? refusal)?.status ?? 200,
+    );
   if (details && duplicate && !isEditableOrganisation(duplicate)) {
     const refused = withErrors(pageProps.form, { name: admitMessages[language].errors.alliance });
-    return htmlReply(JoinRequestPage({ ...pageProps, form: refused }), 422);
+    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: refused }, 422);
   }
   // The page invites the manager to change the name, after which the duplicate it showed no
   // longer matches. That is not a conflict.
@@ -93,12 +98,17 @@ export async function answerJoinRequest(
   const acceptedStates = [seenState, `${version} ${shownDuplicate?.id ?? ""}`];
   if (details && !acceptedStates.includes(form.get("seen") ?? "")) {
     const unticked = withoutConsent(pageProps.form);
-    return htmlReply(JoinRequestPage({ ...pageProps, form: unticked, changed: true }), 409);
+    return htmlReply(
+      pageContext,
+      JoinRequestPage,
+      { ...pageProps, form: unticked, changed: true },
+      409,
+    );
   }
   if (details && matchedBy === "letters" && details.identity === undefined) {
     const { identity } = admitMessages[language].errors;
     const asked = withErrors(pageProps.form, { identity });
-    return htmlReply(JoinRequestPage({ ...pageProps, form: asked }), 422);
+    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: asked }, 422);
   }
   const isDistinct = matchedBy !== "number" && details?.identity === "distinct";
   try {

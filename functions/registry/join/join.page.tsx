@@ -1,20 +1,20 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { SubmitScope, Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { joinMessages } from "./join.messages.ts";
 import type { joinForm } from "./join.rules.ts";
 
-type Props = { readonly pageContext: PageContext; readonly form: StateOf<typeof joinForm> };
+type Props = { readonly form: StateOf<typeof joinForm> };
 
 /** Renders the join request form, which asks for the cooperative's and the applicant's details. */
-export const JoinPage = ({ pageContext, form }: Props) => {
-  const { language } = pageContext;
+export const JoinPage = ({ form }: Props) => {
+  const { language } = usePageContext();
   const messages = joinMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead} />
       <form method="post" action={routes.join()}>

@@ -43,7 +43,7 @@ export async function requestToJoin(
     form: joinForm(pageContext.language, await listJoinableProvinces(deps)),
     defaults: method === "GET" ? await loadPrefilledForm(deps, pageContext.viewer) : undefined,
     isGoingBack: form.has("change"),
-    render: (state) => JoinPage({ pageContext, form: state }),
+    render: (state) => JoinPage({ form: state }),
     save: async (values, posted) => {
       const { email } = values;
       const joining = toJoinRequest(values);
@@ -60,13 +60,10 @@ export async function requestToJoin(
         return { errors: { email: message }, status: codeRequest.status };
       }
       const codePageContext = { ...pageContext, path: joinPaths.code };
-      const codePage = await htmlReply(
-        VerifyEmailPage({
-          pageContext: codePageContext,
-          paths: joinPaths,
-          formInput: { ...carryInput(posted), email },
-        }),
-      );
+      const codePage = await htmlReply(codePageContext, VerifyEmailPage, {
+        paths: joinPaths,
+        formInput: { ...carryInput(posted), email },
+      });
       return { ...codePage, cookies: codeRequest.cookies };
     },
   });

@@ -51,16 +51,21 @@ export async function verifyJoinCode(
 ): Promise<Reply> {
   const { pageContext, method, query, form } = request;
   const formInput = carryInput(joinForm(pageContext.language, []).parse(form));
-  const pageProps = { pageContext, paths: joinPaths, formInput };
+  const pageProps = { paths: joinPaths, formInput };
   if (method === "GET") {
-    return htmlReply(VerifyEmailPage({ ...pageProps, code: sanitiseLinkCode(query.get("code")) }));
+    return htmlReply(pageContext, VerifyEmailPage, {
+      ...pageProps,
+      code: sanitiseLinkCode(query.get("code")),
+    });
   }
   const verification = await redeemVerificationCode(deps, "join", request);
   const failure = typeof verification === "string" ? verification : "code";
   if (typeof verification === "string" || !verification.joining) {
     const code = form.get("code") ?? "";
     return htmlReply(
-      VerifyEmailPage({ ...pageProps, code, refused: failure }),
+      pageContext,
+      VerifyEmailPage,
+      { ...pageProps, code, refused: failure },
       failure === "code" ? 422 : 429,
     );
   }
@@ -70,7 +75,7 @@ export async function verifyJoinCode(
     const provinces = await listJoinableProvinces(deps);
     const restored = joinForm(pageContext.language, provinces).blank({ ...joining, email });
     const province = joinMessages[pageContext.language].errors.busy;
-    return htmlReply(JoinPage({ pageContext, form: withErrors(restored, { province }) }), 429);
+    return htmlReply(pageContext, JoinPage, { form: withErrors(restored, { province }) }, 429);
   }
   return startWebSession(deps, request, person, verification.returnTo);
 }

@@ -4,12 +4,12 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { lawMessages } from "./law.messages.ts";
 
-type FormProps = { readonly pageContext: PageContext; readonly form: FormState };
+type FormProps = { readonly form: FormState };
 
 type Props = FormProps & {
   readonly kind: LegalRowKind;
@@ -17,15 +17,16 @@ type Props = FormProps & {
   readonly isNew: boolean;
 };
 
-export const EditLawPage = ({ pageContext, form, kind, id, isNew }: Props) => {
-  const messages = lawMessages[pageContext.language];
+export const EditLawPage = ({ form, kind, id, isNew }: Props) => {
+  const { language } = usePageContext();
+  const messages = lawMessages[language];
   const title = messages.kinds[kind][isNew ? "add" : "title"];
   const action = routes.registryLawRow(kind, id);
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <FormProblems form={form} />
       <PageHead title={title} lead={messages.lead} />
-      <SaveForm pageContext={pageContext} form={form} action={action} />
+      <SaveForm form={form} action={action} />
       {!isNew && (
         <details>
           <summary>{messages.remove}</summary>
@@ -41,27 +42,20 @@ export const EditLawPage = ({ pageContext, form, kind, id, isNew }: Props) => {
   );
 };
 
-export const SeasonCompetencePage = ({
-  pageContext,
-  form,
-  season,
-}: FormProps & { readonly season: Season }) => {
-  const messages = lawMessages[pageContext.language];
+export const SeasonCompetencePage = ({ form, season }: FormProps & { readonly season: Season }) => {
+  const { language } = usePageContext();
+  const messages = lawMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.seasons}>
+    <Layout title={messages.seasons}>
       <FormProblems form={form} />
       <PageHead title={messages.seasons} caption={season.name} lead={messages.seasonsHint} />
-      <SaveForm
-        pageContext={pageContext}
-        form={form}
-        action={routes.registrySeasonCompetence(season.id)}
-      />
+      <SaveForm form={form} action={routes.registrySeasonCompetence(season.id)} />
     </Layout>
   );
 };
 
 const SaveForm = (props: FormProps & { readonly action: string }) => {
-  const messages = lawMessages[props.pageContext.language];
+  const messages = lawMessages[usePageContext().language];
   return (
     <Form {...props}>
       <FormFields form={props.form} />

@@ -62,15 +62,15 @@ export function editLaw(
     if (!stored && !Id.safeParse(id).success) throw new NotFound("The URL names no legal row");
 
     const { initial, parse } = legalRowForm(pageContext.language, kind, stored);
-    const props = { pageContext, kind, id, isNew: !stored };
-    if (method === "GET") return htmlReply(EditLawPage({ ...props, form: initial }));
+    const props = { kind, id, isNew: !stored };
+    if (method === "GET") return htmlReply(pageContext, EditLawPage, { ...props, form: initial });
     const { row, form: posted, status } = parse(form, id);
-    if (!row) return htmlReply(EditLawPage({ ...props, form: posted }), status);
+    if (!row) return htmlReply(pageContext, EditLawPage, { ...props, form: posted }, status);
     if (stored && canonicalJson(row) === canonicalJson(stored)) return done;
     const plan = planLegalEdit(register, row, form.get("supersede") === "yes");
     if (plan.outcome === "valid") return save(plan.saved, []);
     const refused = withErrors(posted, explainRefusal(plan, pageContext.language));
-    return htmlReply(EditLawPage({ ...props, form: refused }), 422);
+    return htmlReply(pageContext, EditLawPage, { ...props, form: refused }, 422);
   });
 }
 

@@ -41,7 +41,7 @@ export function editSeasonCompetence(
     return serveForm(request, {
       form: definition,
       stored,
-      render: (state) => SeasonCompetencePage({ pageContext, season, form: state }),
+      render: (state) => SeasonCompetencePage({ season, form: state }),
       save: async ({ openToCooperatives: after = [] }) => {
         if (after.join() !== before.join()) {
           const names = after.map((code) => getAward(code).name.vi).join("; ");

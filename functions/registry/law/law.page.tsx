@@ -11,14 +11,12 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { ValidityCell } from "../editing/validity-cell.page.tsx";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { lawMessages } from "./law.messages.ts";
 import { describeLegalRow, legalRowKinds } from "./law.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly day: LocalDate;
   readonly register: LegalRegister;
   readonly seasons: readonly Season[];
@@ -30,12 +28,12 @@ const isUnconfirmed = (row: LegalRow): boolean =>
 
 /** Renders the legal register, with the unconfirmed rows in force flagged at the top. */
 export const LawPage = (props: Props) => {
-  const { pageContext, day, register, seasons, isSaved } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { day, register, seasons, isSaved } = props;
   const messages = lawMessages[language];
   const toConfirm = register.filter((row) => isUnconfirmed(row) && isInForce(row, day));
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
       {isSaved && <Notice kind="done" title={messages.saved} />}
       {toConfirm.length > 0 && (
@@ -100,12 +98,8 @@ const Successor = ({
   return <span class="facts">{replacedBy(successor.number ?? successor.title)}</span>;
 };
 
-const KindSection = ({
-  pageContext: { language },
-  day,
-  register,
-  kind,
-}: Props & { readonly kind: LegalRowKind }) => {
+const KindSection = ({ day, register, kind }: Props & { readonly kind: LegalRowKind }) => {
+  const { language } = usePageContext();
   const messages = lawMessages[language];
   const { title, add } = messages.kinds[kind];
   const rows = selectLegalRows(register, kind).toSorted((a, b) =>

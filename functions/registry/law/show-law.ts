@@ -19,15 +19,12 @@ export async function showLaw(
     registry.listLegalChanges(),
     registry.listSeasons(),
   ]);
-  return htmlReply(
-    LawPage({
-      pageContext,
-      day,
-      register: buildLegalRegister(changes),
-      seasons: seasons.filter(({ closes }) => day <= closes),
-      isSaved: query.get("said") === "saved",
-    }),
-  );
+  return htmlReply(pageContext, LawPage, {
+    day,
+    register: buildLegalRegister(changes),
+    seasons: seasons.filter(({ closes }) => day <= closes),
+    isSaved: query.get("said") === "saved",
+  });
 }
 
 export const handler = page({

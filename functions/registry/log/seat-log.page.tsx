@@ -5,7 +5,6 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Timeline } from "../../platform/components/timeline.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seatsInLog } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -14,7 +13,6 @@ import { PageLinks } from "../../platform/components/page-links.tsx";
 import { seatLogMessages } from "./seat-log.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   /** Newest first. */
   readonly events: readonly SeatEvent[];
   readonly next: string | undefined;
@@ -24,11 +22,12 @@ type Props = {
 };
 
 /** Renders the log of role changes, newest first, with the latest hash of its hash chain. */
-export const SeatLogPage = ({ pageContext, events, next, end, names }: Props) => {
+export const SeatLogPage = ({ events, next, end, names }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = seatLogMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <PageHead title={messages.title} lead={messages.lead} />
       {events.length === 0 ? (
         <p>{messages.none}</p>

@@ -30,9 +30,12 @@ export async function showSeatLog(
     : items.map((event) =>
         "ownedBy" in event.facts ? withoutDetails(event, pageContext.language) : event,
       );
-  return htmlReply(
-    SeatLogPage({ pageContext, events, next, end, names: await loadNames(deps, events) }),
-  );
+  return htmlReply(pageContext, SeatLogPage, {
+    events,
+    next,
+    end,
+    names: await loadNames(deps, events),
+  });
 }
 
 /** The event stays in the list, so that the count still matches the hash chain. */

@@ -48,7 +48,6 @@ export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest
   )
     return seeOther(routes.registryLog());
   const pageProps = {
-    pageContext,
     unmergeable: listUnmergeable(alliances, today),
     planned: alliances.filter((alliance) => isPendingMerger(alliance, today)),
   };
@@ -73,14 +72,13 @@ export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest
         deps.seatChanges.getLogHead(),
       ]);
       const previewProps = {
-        pageContext,
         successor,
         predecessors,
         effects,
         form: posted,
         formVersion: String(version),
       };
-      if (step !== "merge") return htmlReply(PreviewMergePage(previewProps));
+      if (step !== "merge") return htmlReply(pageContext, PreviewMergePage, previewProps);
 
       const merges = { heir: successor, before: predecessors.map(({ name }) => name) };
       if (!effects.seats.some(({ role }) => role === "cluster-voter")) {
@@ -103,7 +101,7 @@ export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest
       });
       return proposed.outcome === "proposed"
         ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-        : htmlReply(PreviewMergePage({ ...previewProps, noApprover: true }), 409);
+        : htmlReply(pageContext, PreviewMergePage, { ...previewProps, noApprover: true }, 409);
     },
   });
 }

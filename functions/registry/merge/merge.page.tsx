@@ -1,16 +1,16 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { mergeForm } from "./merge.rules.ts";
 import { mergeMessages } from "../units/merge.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly form: StateOf<typeof mergeForm>;
   /** Ids of the alliances that are not offered. */
   readonly unmergeable: readonly string[];
@@ -19,11 +19,12 @@ type Props = {
 };
 
 /** Renders the merger form: the alliances to merge, the successor's name and the effective date. */
-export const MergePage = ({ pageContext, form, unmergeable, planned }: Props) => {
+export const MergePage = ({ form, unmergeable, planned }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = mergeMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep

@@ -4,15 +4,15 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
 import { mergeMessages } from "../units/merge.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly successor: Organisation;
   readonly predecessors: readonly Organisation[];
   readonly effects: MergeEffects;
@@ -25,11 +25,11 @@ type Props = {
 
 /** Renders a preview of everything that a merger will move, with the form that confirms it. */
 export const PreviewMergePage = (props: Props) => {
-  const { pageContext, successor, predecessors, effects, noApprover = false } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { successor, predecessors, effects, noApprover = false } = props;
   const messages = mergeMessages[language].preview;
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       {noApprover && (
         <Notice kind="problem" title={messages.alone}>
           <p>{messages.aloneNext}</p>
@@ -59,7 +59,8 @@ export const PreviewMergePage = (props: Props) => {
   );
 };
 
-const SeatsSection = ({ pageContext: { language }, effects }: Props) => {
+const SeatsSection = ({ effects }: Props) => {
+  const { language } = usePageContext();
   const messages = mergeMessages[language].preview;
   return (
     <section aria-labelledby="seats">
@@ -88,7 +89,8 @@ const SeatsSection = ({ pageContext: { language }, effects }: Props) => {
   );
 };
 
-const VotingSections = ({ pageContext: { language }, effects: { clusters, sessions } }: Props) => {
+const VotingSections = ({ effects: { clusters, sessions } }: Props) => {
+  const { language } = usePageContext();
   const messages = mergeMessages[language].preview;
   return (
     <>
@@ -121,7 +123,8 @@ const VotingSections = ({ pageContext: { language }, effects: { clusters, sessio
   );
 };
 
-const ConfirmMergeForm = ({ pageContext, effects, form, formVersion }: Props) => {
+const ConfirmMergeForm = ({ effects, form, formVersion }: Props) => {
+  const pageContext = usePageContext();
   const messages = mergeMessages[pageContext.language].preview;
   const needsApproval = effects.seats.some(({ role }) => role === "cluster-voter");
   return (

@@ -2,8 +2,9 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Merger } from "../../../schemas/rules/registry/merger.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
@@ -11,7 +12,6 @@ import type { FormState } from "../../platform/forms/form.rules.ts";
 import { mergeMessages } from "../units/merge.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly merges: Merger;
   /** True if one of the alliances has a cluster voter, so that a second approval is needed. */
   readonly needsApproval: boolean;
@@ -23,19 +23,19 @@ type Props = {
 
 /** Renders a merger that has not taken effect yet, with the form that cancels it. */
 export const UndoMergerPage = ({
-  pageContext,
   merges,
   needsApproval,
   form,
   formVersion,
   noApprover = false,
 }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = mergeMessages[language];
   const { preview, undo } = messages;
   const { heir: successor, before: predecessorNames } = merges;
   return (
-    <Layout pageContext={pageContext} title={undo.title}>
+    <Layout title={undo.title}>
       <FormProblems form={form} />
       {noApprover && (
         <Notice kind="problem" title={preview.alone}>

@@ -55,7 +55,7 @@ export async function undoMerger(
     undone: true,
   } as const;
   const formVersion = form.get("shown") ?? String(version);
-  const pageProps = { pageContext, merges, needsApproval, formVersion };
+  const pageProps = { merges, needsApproval, formVersion };
   return serveForm(request, {
     form: undoMergerForm(pageContext.language),
     render: (state) => UndoMergerPage({ ...pageProps, form: state }),
@@ -84,7 +84,12 @@ export async function undoMerger(
       });
       return proposed.outcome === "proposed"
         ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-        : htmlReply(UndoMergerPage({ ...pageProps, form: posted, noApprover: true }), 409);
+        : htmlReply(
+            pageContext,
+            UndoMergerPage,
+            { ...pageProps, form: posted, noApprover: true },
+            409,
+          );
     },
   });
 }

@@ -2,17 +2,17 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { isSampleHelpLine } from "../setup/setup.rules.ts";
 import { operationMessages } from "./operation.messages.ts";
 
 /** Renders the configured seal and help line, each with the command that changes it. */
-export const OperationPage = ({ pageContext }: { readonly pageContext: PageContext }) => {
+export const OperationPage = () => {
+  const pageContext = usePageContext();
   const messages = operationMessages[pageContext.language];
   const { helpLine = "–", mock } = pageContext;
   const usesSampleLine = isSampleHelpLine(pageContext.helpLine);
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="seal">
         <h2 id="seal">{messages.seal}</h2>
@@ -53,8 +53,8 @@ type SetupCommandsProps = {
 };
 
 const SetupCommands = ({ selfHosted, cloud }: SetupCommandsProps) => {
-  const pageContext = usePageContext();
-  const messages = operationMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = operationMessages[language];
   return (
     <>
       <p>

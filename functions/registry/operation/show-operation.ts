@@ -5,7 +5,7 @@ import { OperationPage } from "./operation.page.tsx";
 
 /** Shows the configured seal and help line, and how the operator changes them. */
 const showOperation = ({ pageContext }: SignedInRequest): Promise<Reply> => {
-  return Promise.resolve(htmlReply(OperationPage({ pageContext })));
+  return Promise.resolve(htmlReply(pageContext, OperationPage, {}));
 };
 
 export const handler = page({ name: "show-operation", for: audiences.desk, run: showOperation });

@@ -60,7 +60,7 @@ export function editOrganisation(
       existing?.mergedInto === undefined
         ? undefined
         : await registry.findOrganisation(existing.mergedInto);
-    const pageProps = { pageContext, existing, people };
+    const pageProps = { existing, people };
     const stored = existing && {
       name: existing.name,
       registrationNumber: existing.registrationNumber,
@@ -107,7 +107,7 @@ export function editOrganisation(
               ? { registrationNumber: errors.numberTaken }
               : { name: errors.taken },
           );
-          return htmlReply(OrganisationPage({ ...pageProps, form, duplicate }), 422);
+          return htmlReply(pageContext, OrganisationPage, { ...pageProps, form, duplicate }, 422);
         }
         const successor = await findSuccessor(deps, {
           organisation,

@@ -34,9 +34,13 @@ export async function listOrganisations(
     loadPendingJoinRequests(deps, findDeskSeat(viewer) ? undefined : provinces, requestsCursor),
     search === "" ? listUnits(deps, province, after) : searchUnits(deps, province, search),
   ]);
-  return htmlReply(
-    OrganisationsPage({ pageContext, provinces, province, search, asking, ...units }),
-  );
+  return htmlReply(pageContext, OrganisationsPage, {
+    provinces,
+    province,
+    search,
+    asking,
+    ...units,
+  });
 }
 
 const listUnits = async (

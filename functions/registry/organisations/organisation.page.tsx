@@ -7,9 +7,10 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { assignableRoles } from "../seats/appoint.rules.ts";
@@ -19,7 +20,6 @@ import { isEditableOrganisation } from "../units/organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   /** The stored organisation; undefined when adding a new one. */
   readonly existing: Organisation | undefined;
   /** Its current role holders. */
@@ -32,12 +32,12 @@ type Props = {
 
 /** Renders one unit: its role holders and the form that adds or corrects it. */
 export const OrganisationPage = (props: Props) => {
-  const { pageContext, existing, notice, form } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { existing, notice, form } = props;
   const messages = organisationMessages[language];
   const title = existing?.name ?? messages.newTitle;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <FormProblems form={form} />
       {notice && (
         <Notice kind="done" title={messages.notices[notice]}>
@@ -62,11 +62,8 @@ export const OrganisationPage = (props: Props) => {
   );
 };
 
-const RoleHoldersSection = ({
-  pageContext: { language, viewer },
-  people,
-  existing,
-}: Props & { existing: Organisation }) => {
+const RoleHoldersSection = ({ people, existing }: Props & { existing: Organisation }) => {
+  const { language, viewer } = usePageContext();
   const messages = organisationMessages[language];
   const { roles, roleNames } = registryMessages[language];
   const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
@@ -122,7 +119,8 @@ const RoleHoldersSection = ({
   );
 };
 
-const OrganisationFields = ({ pageContext, existing, form, duplicate }: Props) => {
+const OrganisationFields = ({ existing, form, duplicate }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = organisationMessages[language];
   return (

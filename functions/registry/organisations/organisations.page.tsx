@@ -7,14 +7,13 @@ import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly provinces: readonly string[];
   readonly province: string;
   readonly search: string;
@@ -42,8 +41,8 @@ export const maxUnitsShown = 100;
 
 /** Renders the searchable list of a province's cooperatives. */
 export const OrganisationsPage = (props: Props) => {
+  const { language } = usePageContext();
   const {
-    pageContext,
     provinces,
     province,
     search,
@@ -52,12 +51,11 @@ export const OrganisationsPage = (props: Props) => {
     isLaterPage = false,
     total = found.length,
   } = props;
-  const { language } = pageContext;
   const listUrl = `${routes.registryOrganisations()}?${new URLSearchParams({ province }).toString()}`;
   const messages = organisationMessages[language];
   const visibleUnits = found.slice(0, maxUnitsShown);
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
       {(props.asking.units.length > 0 || props.asking.next !== undefined) && (
         <JoinRequestsSection {...props} />
@@ -76,7 +74,6 @@ export const OrganisationsPage = (props: Props) => {
       >
         {provinces.length > 1 ? (
           <SelectField
-            language={language}
             name="province"
             label={messages.province}
             value={province}
@@ -86,7 +83,6 @@ export const OrganisationsPage = (props: Props) => {
           <input type="hidden" name="province" value={province} />
         )}
         <TextField
-          language={language}
           name="q"
           label={messages.search}
           hint={messages.searchHint}
@@ -132,11 +128,8 @@ export const OrganisationsPage = (props: Props) => {
   );
 };
 
-const JoinRequestsSection = ({
-  pageContext,
-  province,
-  asking: { units, next, isLaterPage },
-}: Props) => {
+const JoinRequestsSection = ({ province, asking: { units, next, isLaterPage } }: Props) => {
+  const pageContext = usePageContext();
   const messages = organisationMessages[pageContext.language];
   const pageUrl = (cursor: { readonly asking?: string }) =>
     `${routes.registryOrganisations()}?${new URLSearchParams({ province, ...cursor }).toString()}#asking`;

@@ -51,7 +51,6 @@ export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest
     lostPasskeysForm(pageContext.language),
   ];
   const pageProps = {
-    pageContext,
     passkeys: ownPasskeys,
     challenge,
     addForm: add.blank(),
@@ -61,13 +60,13 @@ export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest
     const notice = (["added", "removed", "asked"] as const).find(
       (value) => value === query.get("said"),
     );
-    return htmlReply(PasskeysPage({ ...pageProps, notice }));
+    return htmlReply(pageContext, PasskeysPage, { ...pageProps, notice });
   }
   const action = form.getAll("act").join();
   const [addForm, lostForm] = [add.parse(form), lost.parse(form)];
   const posted = { ...(action === "add" && { addForm }), ...(action === "ask" && { lostForm }) };
   const refuse = (refused?: PasskeyRefusal) =>
-    htmlReply(PasskeysPage({ ...pageProps, ...posted, refused }), refused ? 409 : 422);
+    htmlReply(pageContext, PasskeysPage, { ...pageProps, ...posted, refused }, refused ? 409 : 422);
   const context = { ownPasskeys, challenge, refuse };
   if (action === "add")
     return addForm.values ? addPasskey(deps, request, context, addForm.values.name) : refuse();

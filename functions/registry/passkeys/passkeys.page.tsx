@@ -9,14 +9,13 @@ import {
 } from "../../platform/components/forms/passkey-fields.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { ownPasskeysMessages } from "./passkeys.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly passkeys: readonly Passkey[];
   /** WebAuthn challenge for both existing and new passkeys. */
   readonly challenge: string;
@@ -31,11 +30,11 @@ type Props = {
  * lost.
  */
 export const PasskeysPage = (props: Props) => {
-  const { pageContext, passkeys, notice, refused } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { passkeys, notice, refused } = props;
   const messages = ownPasskeysMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title} script="passkey">
+    <Layout title={messages.title} script="passkey">
       <FormProblems form={props.addForm} />
       <FormProblems form={props.lostForm} />
       {refused === "proof" && <PasskeyRejectedNotice />}
@@ -61,8 +60,8 @@ export const PasskeysPage = (props: Props) => {
 
 type PasskeyItemProps = Props & { readonly passkey: Passkey };
 
-const PasskeyItem = ({ pageContext, passkeys, challenge, passkey }: PasskeyItemProps) => {
-  const { language } = pageContext;
+const PasskeyItem = ({ passkeys, challenge, passkey }: PasskeyItemProps) => {
+  const { language } = usePageContext();
   const messages = ownPasskeysMessages[language];
   const others = passkeys.filter(({ id }) => id !== passkey.id);
   return (
@@ -98,8 +97,8 @@ const PasskeyProofInput = ({ challenge, passkeys }: PasskeyProofInputProps) => (
   />
 );
 
-const AddForm = ({ pageContext, passkeys, challenge, addForm }: Props) => {
-  const { language, viewer } = pageContext;
+const AddForm = ({ passkeys, challenge, addForm }: Props) => {
+  const { language, viewer } = usePageContext();
   const messages = ownPasskeysMessages[language];
   return (
     <form
@@ -135,8 +134,8 @@ const AddForm = ({ pageContext, passkeys, challenge, addForm }: Props) => {
   );
 };
 
-const LostForm = ({ pageContext, lostForm }: Props) => {
-  const { language } = pageContext;
+const LostForm = ({ lostForm }: Props) => {
+  const { language } = usePageContext();
   const messages = ownPasskeysMessages[language];
   return (
     <form class="confirm" method="post" action={routes.passkeys()}>

@@ -3,10 +3,9 @@ import { RoleName } from "../../../schemas/registry/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField, TextField } from "../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { Pager } from "./pager.page.tsx";
 import type { ListPage } from "./paging.rules.ts";
@@ -14,14 +13,14 @@ import type { ListedRole, RoleFilter } from "./role-filter.rules.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
 
 export type RolesProps = {
-  readonly pageContext: PageContext;
   readonly roles: ListPage<ListedRole>;
   /** True if more roles match than were loaded. */
   readonly hasMoreRoles: boolean;
   readonly filter: RoleFilter;
 };
 
-export const RoleFilterForm = ({ pageContext: { language }, filter }: RolesProps) => {
+export const RoleFilterForm = ({ filter }: RolesProps) => {
+  const { language } = usePageContext();
   const registryText = registryMessages[language];
   const messages = registryText.roles;
   return (
@@ -31,7 +30,6 @@ export const RoleFilterForm = ({ pageContext: { language }, filter }: RolesProps
       filtered={filter.search !== "" || filter.role !== ""}
     >
       <TextField
-        language={language}
         name="q"
         label={messages.search}
         hint={messages.searchHint}
@@ -40,7 +38,6 @@ export const RoleFilterForm = ({ pageContext: { language }, filter }: RolesProps
         maxlength={80}
       />
       <SelectField
-        language={language}
         name="role"
         label={messages.role}
         value={filter.role}
@@ -57,8 +54,8 @@ export const RoleFilterForm = ({ pageContext: { language }, filter }: RolesProps
 };
 
 /** Renders one page of role holders. Administrators also get links to hand roles over. */
-export const RolesTable = ({ pageContext, roles, hasMoreRoles, filter }: RolesProps) => {
-  const { language, viewer } = pageContext;
+export const RolesTable = ({ roles, hasMoreRoles, filter }: RolesProps) => {
+  const { language, viewer } = usePageContext();
   const messages = registryMessages[language].roles;
   const canHandOver = viewer && findViewerSeat(viewer, ["administrator"]);
   const needsSearchTerm = filter.role === "officer" && filter.search === "";
@@ -76,7 +73,7 @@ export const RolesTable = ({ pageContext, roles, hasMoreRoles, filter }: RolesPr
         ]}
         rows={roles.items.map((listed) => ({
           organisation: listed.organisation,
-          role: <RoleCell language={language} listed={listed} />,
+          role: <RoleCell listed={listed} />,
           person: (
             <div>
               {listed.person}
@@ -84,7 +81,7 @@ export const RolesTable = ({ pageContext, roles, hasMoreRoles, filter }: RolesPr
             </div>
           ),
           since: <span class="date">{formatShortDate(listed.from)}</span>,
-          act: <RoleActions language={language} listed={listed} />,
+          act: <RoleActions listed={listed} />,
         }))}
         empty={hasMoreRoles ? messages.more : needsSearchTerm ? messages.searchHint : messages.none}
       />
@@ -94,14 +91,14 @@ export const RolesTable = ({ pageContext, roles, hasMoreRoles, filter }: RolesPr
 };
 
 type RoleCellProps = {
-  readonly language: Language;
   readonly listed: ListedRole;
 };
 
 /**
  * Renders a role's name and, for a holder who signs on another's behalf, their signing capacity.
  */
-const RoleCell = ({ language, listed: { role, signsAs } }: RoleCellProps) => {
+const RoleCell = ({ listed: { role, signsAs } }: RoleCellProps) => {
+  const { language } = usePageContext();
   const { roleNames, signing } = registryMessages[language];
   const capacity = decisionSigningCapacities.find((form) => form === signsAs && form !== "own");
   return (
@@ -112,7 +109,8 @@ const RoleCell = ({ language, listed: { role, signsAs } }: RoleCellProps) => {
   );
 };
 
-const RoleActions = ({ language, listed }: RoleCellProps) => {
+const RoleActions = ({ listed }: RoleCellProps) => {
+  const { language } = usePageContext();
   const { role, organisationId, organisation, person, personId } = listed;
   const { roles, roleNames } = registryMessages[language];
   return (

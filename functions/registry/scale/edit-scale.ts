@@ -51,11 +51,13 @@ export async function editScale(
       scaleSheetText.fileName(year),
     );
   }
-  const pageProps = { pageContext, cluster, year, scale, previousScale };
+  const pageProps = { cluster, year, scale, previousScale };
   if (method === "GET")
-    return htmlReply(
-      ScalePage({ ...pageProps, justSaved: query.has("kept"), notes: parseNotesQuery(query) }),
-    );
+    return htmlReply(pageContext, ScalePage, {
+      ...pageProps,
+      justSaved: query.has("kept"),
+      notes: parseNotesQuery(query),
+    });
   const isReuse = form.get("take") === "last";
   // Last year's scale is offered only while there is none.
   const shownVersion = isReuse ? 0 : readShownVersion(form);
@@ -80,11 +82,13 @@ export async function editScale(
       if (!(error instanceof IllegalMove) && !(error instanceof StaleWrite)) throw error;
       // The scale was used or changed concurrently; show its current state.
       return htmlReply(
-        ScalePage({
+        pageContext,
+        ScalePage,
+        {
           ...pageProps,
           ...(await reloadScale(deps, pageProps.scale, newScale)),
           unsaved: criteria,
-        }),
+        },
         409,
       );
     }
@@ -94,11 +98,11 @@ export async function editScale(
   const table = await readUploadedTable(deps, readUpload, scaleTable);
   const { notes } = table;
   if (table.outcome !== "read")
-    return htmlReply(ScalePage({ ...pageProps, refusal: table, notes }), 422);
+    return htmlReply(pageContext, ScalePage, { ...pageProps, refusal: table, notes }, 422);
   const parsed = parseScaleSheet(table.rows);
   return parsed.outcome === "read"
     ? saveCriteria(parsed.criteria, notes)
-    : htmlReply(ScalePage({ ...pageProps, problem: parsed, notes }), 422);
+    : htmlReply(pageContext, ScalePage, { ...pageProps, problem: parsed, notes }, 422);
 }
 
 const readShownVersion = (form: URLSearchParams): number | undefined =>

@@ -15,13 +15,12 @@ import {
 } from "../../platform/components/documents/spreadsheet.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { versionFieldName } from "../../platform/forms/concurrent-edit.rules.ts";
 import type { ScaleParseResult } from "./scale-sheet.rules.ts";
 import { scaleMessages } from "./scale.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly cluster: Cluster;
   readonly year: number;
   readonly scale: ScoringScale | undefined;
@@ -42,8 +41,8 @@ type Props = {
  * one.
  */
 export const ScalePage = (props: Props) => {
-  const { pageContext, cluster, year, scale, previousScale, problem, justSaved = false } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { cluster, year, scale, previousScale, problem, justSaved = false } = props;
   const messages = {
     ...scaleMessages[language],
     ...(cluster.allianceId !== undefined && scaleMessages[language].bloc),
@@ -58,9 +57,9 @@ export const ScalePage = (props: Props) => {
       ? problem.wrong.map((cell) => ({ ...cell, right: messages.wrong[cell.problem] }))
       : refused.cells;
   return (
-    <Layout pageContext={pageContext} title={messages.title(year)} width="board">
+    <Layout title={messages.title(year)} width="board">
       <ErrorSummary errors={errors} />
-      <CellErrorTable language={language} invalidCells={invalidCells} />
+      <CellErrorTable invalidCells={invalidCells} />
       {justSaved && (
         <Notice kind="done" title={messages.saved.title}>
           <p>{messages.saved.next}</p>
@@ -71,25 +70,17 @@ export const ScalePage = (props: Props) => {
           <p>{messages.replaced.next}</p>
         </Notice>
       )}
-      <TableNotes language={language} notes={props.notes} />
+      <TableNotes notes={props.notes} />
       <PageHead title={messages.title(year)} caption={cluster.name} lead={messages.lead} />
       {scale ? (
-        <CriteriaTable
-          pageContext={pageContext}
-          title={messages.title(year)}
-          criteria={scale.criteria}
-        />
+        <CriteriaTable title={messages.title(year)} criteria={scale.criteria} />
       ) : (
         <p>{messages.none}</p>
       )}
       {props.unsaved && (
         <>
           <h2>{messages.replaced.yours}</h2>
-          <CriteriaTable
-            pageContext={pageContext}
-            title={messages.replaced.yours}
-            criteria={props.unsaved}
-          />
+          <CriteriaTable title={messages.replaced.yours} criteria={props.unsaved} />
         </>
       )}
       {scale?.used ? (
@@ -99,7 +90,7 @@ export const ScalePage = (props: Props) => {
       ) : (
         <>
           {previousScale && <PreviousScaleSection previousScale={previousScale} />}
-          <UploadSection pageContext={pageContext} errors={errors} version={scale?.version ?? 0} />
+          <UploadSection errors={errors} version={scale?.version ?? 0} />
         </>
       )}
     </Layout>
@@ -107,11 +98,10 @@ export const ScalePage = (props: Props) => {
 };
 
 const CriteriaTable = (props: {
-  readonly pageContext: PageContext;
   readonly title: string;
   readonly criteria: readonly Criterion[];
 }) => {
-  const messages = scaleMessages[props.pageContext.language];
+  const messages = scaleMessages[usePageContext().language];
   return (
     <DataTable
       caption={props.title}
@@ -147,11 +137,7 @@ const PreviousScaleSection = ({ previousScale }: { readonly previousScale: Scori
   return (
     <section aria-labelledby="last">
       <h2 id="last">{messages.last(previousScale.year)}</h2>
-      <CriteriaTable
-        pageContext={pageContext}
-        title={messages.last(previousScale.year)}
-        criteria={previousScale.criteria}
-      />
+      <CriteriaTable title={messages.last(previousScale.year)} criteria={previousScale.criteria} />
       <form method="post" enctype="multipart/form-data" action={pagePathname(pageContext)}>
         <CsrfField />
         <div class="acts">
@@ -165,11 +151,11 @@ const PreviousScaleSection = ({ previousScale }: { readonly previousScale: Scori
 };
 
 const UploadSection = (props: {
-  readonly pageContext: PageContext;
   readonly errors: readonly { readonly field: string; readonly message: string }[];
   readonly version: number;
 }) => {
-  const { pageContext, errors } = props;
+  const pageContext = usePageContext();
+  const { errors } = props;
   const messages = scaleMessages[pageContext.language];
   return (
     <section aria-labelledby="change">

@@ -43,9 +43,8 @@ export function editProvinceSeason(deps: SeasonDeps, request: AuthorisedRequest)
       defaults: existing ? undefined : suggestSeason(alliance, seasons[0], today),
       render: (form) =>
         existing
-          ? EditProvinceSeasonPage({ pageContext, alliance, season: existing, form })
+          ? EditProvinceSeasonPage({ alliance, season: existing, form })
           : ProvinceSeasonsPage({
-              pageContext,
               alliance,
               seasons,
               hasCurrent: seasons.some(({ closes }) => closes >= today),

@@ -48,7 +48,7 @@ export function openSeason(
       defaults: template
         ? nextSeasonForm(template, campaigns)
         : firstSeasonForm(toLocalDate(clock.now()), seasonMessages.vi.defaultNames),
-      render: (state) => SeasonPage({ pageContext, campaigns, template, form: state }),
+      render: (state) => SeasonPage({ campaigns, template, form: state }),
       save: async (values) => {
         const campaign = resolveCampaign(values, campaigns);
         if (!campaign) return { errors: {} };

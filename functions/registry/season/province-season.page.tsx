@@ -6,15 +6,14 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { blocMessages } from "../blocs/blocs.messages.ts";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
 import { seasonMessages } from "./season.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly alliance: Organisation;
   readonly form: FormState;
 };
@@ -31,8 +30,8 @@ type ListProps = Props & {
 
 /** Renders a province's seasons and the form that opens one. */
 export const ProvinceSeasonsPage = (props: ListProps) => {
-  const { pageContext, alliance, seasons, hasCurrent, wasSaved, form } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { alliance, seasons, hasCurrent, wasSaved, form } = props;
   const messages = provinceSeasonMessages[language];
   const fields = (
     <ConfirmStep
@@ -44,7 +43,7 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
     </ConfirmStep>
   );
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       {wasSaved && (
         <Notice kind="done" title={messages.saved}>
@@ -81,8 +80,9 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
   );
 };
 
-const listNextSteps = ({ pageContext, alliance, seasons }: ListProps) => {
-  const messages = provinceSeasonMessages[pageContext.language];
+const listNextSteps = ({ alliance, seasons }: ListProps) => {
+  const { language } = usePageContext();
+  const messages = provinceSeasonMessages[language];
   const commending = seasons.find(({ awards }) => awards.includes("COMMENDATION"));
   return [
     ...(commending
@@ -96,7 +96,7 @@ const listNextSteps = ({ pageContext, alliance, seasons }: ListProps) => {
       : []),
     {
       href: `${routes.blocs()}?alliance=${alliance.id}`,
-      title: blocMessages[pageContext.language].link,
+      title: blocMessages[language].link,
     },
     { href: routes.submissions(), title: messages.submissions },
     ...[...new Set(seasons.map(({ year }) => year))].map((year) => ({
@@ -107,10 +107,11 @@ const listNextSteps = ({ pageContext, alliance, seasons }: ListProps) => {
 };
 
 export const EditProvinceSeasonPage = (props: Props & { readonly season: Season }) => {
-  const { pageContext, alliance, season, form } = props;
-  const messages = provinceSeasonMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { alliance, season, form } = props;
+  const messages = provinceSeasonMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.edit}>
+    <Layout title={messages.edit}>
       <FormProblems form={form} />
       <PageHead title={messages.edit} caption={season.name} lead={messages.editLead} />
       <ConfirmStep

@@ -2,13 +2,13 @@ import type { Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { seasonMessages } from "./season.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly season: Season;
   readonly form: FormState;
 };
@@ -16,11 +16,12 @@ type Props = {
 /**
  * Renders the form that changes a season's closing date and, if it has not begun, its opening date.
  */
-export const SeasonDaysPage = ({ pageContext, season, form }: Props) => {
+export const SeasonDaysPage = ({ season, form }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = seasonMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.days.title}>
+    <Layout title={messages.days.title}>
       <FormProblems form={form} />
       <PageHead title={messages.days.title} caption={season.name} lead={messages.days.lead} />
       <ConfirmStep

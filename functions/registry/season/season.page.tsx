@@ -2,7 +2,8 @@ import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { ChooseCampaign } from "../../campaigns/choose-campaign.page.tsx";
@@ -10,7 +11,6 @@ import { seasonMessages } from "./season.messages.ts";
 import type { seasonForm } from "./season.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly campaigns: readonly Campaign[];
   /** The season that the form was prefilled from. */
   readonly template?: Season | undefined;
@@ -18,11 +18,12 @@ type Props = {
 };
 
 /** Renders the form that opens a season: its name, dates, campaign and awards. */
-export const SeasonPage = ({ pageContext, campaigns, template, form }: Props) => {
+export const SeasonPage = ({ campaigns, template, form }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = seasonMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead
         title={messages.title}

@@ -46,7 +46,7 @@ export function setSeasonDays(
     return serveForm(request, {
       form: seasonDaysForm(pageContext.language, existing, today),
       stored,
-      render: (form) => SeasonDaysPage({ pageContext, season: existing, form }),
+      render: (form) => SeasonDaysPage({ season: existing, form }),
       save: async (values) => {
         const season = withNewDays(existing, values);
         const { reason } = values;

@@ -62,7 +62,7 @@ export async function answerProposal(
     if (method === "POST") await followUpOnProposal(deps, proposal, from);
     return method === "POST"
       ? seeOther(pageContext.path)
-      : htmlReply(ProposalPage({ pageContext, proposal, ...facts, state }));
+      : htmlReply(pageContext, ProposalPage, { proposal, ...facts, state });
   }
 
   const resolved = await resolveLink(deps, token, "seat");
@@ -80,25 +80,29 @@ export async function answerProposal(
     allow: passkeyIds,
   };
   const pageProps = {
-    pageContext,
     proposal,
     ...facts,
     state,
     ...(passkeyIds.length > 0 && { proof }),
   };
   const { regulates } = proposal;
-  const renderProposal = async (
+  const showProposal = async (
+    status: number,
     problem: { readonly passkeyFailed?: true; readonly form?: FormState } = {},
   ) => {
     const simulation =
       regulates && (await simulateRegulation(deps, regulates, query.get("after") ?? ""));
-    return ProposalPage({ ...pageProps, rehearsal: simulation, ...problem });
+    return htmlReply(
+      pageContext,
+      ProposalPage,
+      { ...pageProps, rehearsal: simulation, ...problem },
+      status,
+    );
   };
-  if (method === "GET") return htmlReply(await renderProposal());
+  if (method === "GET") return showProposal(200);
 
   const parsed = proposalForm(pageContext.language, proposal).parse(form);
-  if (form.getAll("answer").join() === "")
-    return htmlReply(await renderProposal({ form: parsed }), 422);
+  if (form.getAll("answer").join() === "") return showProposal(422, { form: parsed });
   if (!parsed.values) throw new InvalidInput("Field `answer` must be `agreed` or `refused`");
   const verdict = parsed.values.answer;
   const passkeyResponse = form.getAll("proof").join();
@@ -107,7 +111,7 @@ export async function answerProposal(
     passkeyIds.length > 0 &&
     !(await passkeys.verify(link.personId, passkeyResponse, proof.challenge))
   ) {
-    return htmlReply(await renderProposal({ passkeyFailed: true }), 409);
+    return showProposal(409, { passkeyFailed: true });
   }
   const answer = {
     given: verdict,

@@ -13,13 +13,14 @@ import {
   PasskeyRejectedNotice,
 } from "../../platform/components/forms/passkey-fields.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import {
   formatDateTime,
   dayBefore,
   toLocalDate,
   formatLongDate,
 } from "../../../schemas/values/dates.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { normaliseMailbox } from "../../platform/pure/same-person.ts";
 import { RegulationDetails, SimulationResults } from "../vote-rules/rule-simulation.page.tsx";
 import type { RuleSimulation } from "../vote-rules/rule-simulation.rules.ts";
@@ -31,7 +32,6 @@ import { changeKind, proposalForm } from "./proposal-form.rules.ts";
 import { approvalMessages } from "../proposals/agree.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly proposal: SeatProposal;
   readonly organisation: string;
   /** Name of the current or former holder, if the seat is being handed over. */
@@ -55,7 +55,8 @@ type Props = {
  * longer pending.
  */
 export const ProposalPage = (props: Props) => {
-  const { pageContext, proposal, state, proof } = props;
+  const pageContext = usePageContext();
+  const { proposal, state, proof } = props;
   const { language } = pageContext;
   const messages = approvalMessages[language];
   const changeMessages = messages[changeKind(proposal)];
@@ -72,7 +73,7 @@ export const ProposalPage = (props: Props) => {
     };
     const { title, detail } = outcomes[state];
     return (
-      <Layout pageContext={pageContext} title={title}>
+      <Layout title={title}>
         <PageHead
           title={title}
           caption={
@@ -91,11 +92,7 @@ export const ProposalPage = (props: Props) => {
   }
   const { form = proposalForm(language, proposal).blank() } = props;
   return (
-    <Layout
-      pageContext={pageContext}
-      title={changeMessages.title}
-      {...(proof && { script: "passkey" })}
-    >
+    <Layout title={changeMessages.title} {...(proof && { script: "passkey" })}>
       <FormProblems form={form} />
       {props.passkeyFailed === true && <PasskeyRejectedNotice />}
       <PageHead
@@ -151,7 +148,8 @@ const effectiveLastDay = (ends: LocalDate, { proposal, state, today }: Props): L
 };
 
 /** A seat never starts retroactively: the earliest first day is that of the approval. */
-const firstDayRows = ({ pageContext: { language }, proposal, state, today }: Props) => {
+const firstDayRows = ({ proposal, state, today }: Props) => {
+  const { language } = usePageContext();
   const { standsIn, answer } = proposal;
   if (state !== "waiting" && state !== "agreed")
     return standsIn ? [standInRow(standsIn, language)] : [];
@@ -171,8 +169,8 @@ const firstDayRows = ({ pageContext: { language }, proposal, state, today }: Pro
 };
 
 const ProposalDetails = (props: Props) => {
-  const { pageContext, proposal, organisation, fromName } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { proposal, organisation, fromName } = props;
   const messages = approvalMessages[language];
   const { roleNames, signing } = registryMessages[language];
   const { seat, to, reason, by, corrects } = proposal;

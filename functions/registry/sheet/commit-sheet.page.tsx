@@ -7,6 +7,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TableNotes } from "../../platform/components/documents/spreadsheet.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
@@ -15,7 +16,6 @@ import { commitSheetForm } from "./commit-form.rules.ts";
 import { maxOfficersNotified, sheetMessages } from "./sheet.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly sheet: RegistryImport;
   /** The posted form, if it is invalid. */
   readonly form?: FormState;
@@ -26,13 +26,10 @@ type Props = {
 const countKeys = ["added", "corrected", "ended", "unchanged", "officers"] as const;
 
 /** Renders the summary of a spreadsheet import, before or after it is committed. */
-export const CommitSheetPage = ({
-  pageContext,
-  sheet,
-  form = commitSheetForm(pageContext.language).blank(),
-  stale = false,
-}: Props) => {
+export const CommitSheetPage = ({ sheet, form: posted, stale = false }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
+  const form = posted ?? commitSheetForm(language).blank();
   const messages = sheetMessages[language];
   const { counts, ending, tells, blocs = [] } = sheet;
   const [firstBloc] = blocs;
@@ -40,7 +37,7 @@ export const CommitSheetPage = ({
   const hasNoChanges = counts.added + counts.corrected + counts.ended + blocs.length === 0;
   const title = isDone ? messages.done : messages.previewTitle;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <FormProblems form={form} />
       {stale && (
         <Notice kind="warning" title={messages.staleTitle}>
@@ -49,7 +46,7 @@ export const CommitSheetPage = ({
         </Notice>
       )}
       <PageHead title={title} lead={isDone ? messages.doneNext : messages.previewLead} />
-      <TableNotes language={language} notes={sheet.notes} />
+      <TableNotes notes={sheet.notes} />
       {!isDone && sheet.similar && (
         <Notice kind="warning" title={messages.similarTitle}>
           <ul>
@@ -121,13 +118,11 @@ const formatEndingUnits = (
 };
 
 /** Renders the progress of a long spreadsheet import. */
-export const SheetProgressPage = ({
-  pageContext,
-  progress,
-}: Pick<Props, "pageContext"> & { readonly progress: number }) => {
+export const SheetProgressPage = ({ progress }: { readonly progress: number }) => {
+  const pageContext = usePageContext();
   const messages = sheetMessages[pageContext.language];
   return (
-    <Layout pageContext={pageContext} title={messages.writing}>
+    <Layout title={messages.writing}>
       <PageHead title={messages.writing} lead={messages.writingNext(Math.floor(progress * 100))} />
       <p>
         <a href={pagePathname(pageContext)}>{messages.checkProgress}</a>

@@ -44,13 +44,13 @@ export async function commitSheet(
     throw new NotFound("Spreadsheet import was not found or does not belong to the viewer");
   if (sheet.state === "counted") {
     const progress = await registrySheets.resumeImport(writeBudgetSeconds, sheet.id);
-    if (progress === 1) return htmlReply(CommitSheetPage({ pageContext, sheet }));
-    const reply = await htmlReply(SheetProgressPage({ pageContext, progress }));
+    if (progress === 1) return htmlReply(pageContext, CommitSheetPage, { sheet });
+    const reply = await htmlReply(pageContext, SheetProgressPage, { progress });
     return { ...reply, headers: { ...reply.headers, refresh: "1" } };
   }
   return serveForm(request, {
     form: commitSheetForm(pageContext.language),
-    render: (state) => CommitSheetPage({ pageContext, sheet, form: state }),
+    render: (state) => CommitSheetPage({ sheet, form: state }),
     save: async ({ reason }) => {
       try {
         if (await hasBlocVotedSince(deps, sheet))
@@ -65,7 +65,7 @@ export async function commitSheet(
         // After a double click, the first request has already committed it.
         const current = await registrySheets.find(id);
         if (current?.state !== "counted")
-          return htmlReply(CommitSheetPage({ pageContext, sheet, stale: true }), 409);
+          return htmlReply(pageContext, CommitSheetPage, { sheet, stale: true }, 409);
       }
       return path;
     },

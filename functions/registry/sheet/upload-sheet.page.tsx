@@ -9,14 +9,13 @@ import {
   SpreadsheetField,
   TableNotes,
 } from "../../platform/components/documents/spreadsheet.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";
 import type { InvalidSheetCell } from "./read-sheet.rules.ts";
 import { sheetMessages } from "./sheet.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly provinces: readonly string[];
   /** The years whose blocs a sheet can set, and the chosen one. */
   readonly years: readonly number[];
@@ -32,8 +31,8 @@ type Props = {
  * cells.
  */
 export const UploadSheetPage = (props: Props) => {
-  const { pageContext, provinces } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { provinces } = props;
   const messages = sheetMessages[language];
   const sharedMessages = spreadsheetMessages[language];
   const { errors, cells } = describeRefusal(props.refusal, language, messages.unread);
@@ -45,14 +44,10 @@ export const UploadSheetPage = (props: Props) => {
     })),
   ];
   return (
-    <Layout
-      pageContext={pageContext}
-      title={messages.title}
-      width={invalidCells.length > 0 ? "board" : "reading"}
-    >
+    <Layout title={messages.title} width={invalidCells.length > 0 ? "board" : "reading"}>
       <ErrorSummary errors={errors} />
-      <CellErrorTable language={language} invalidCells={invalidCells} />
-      <TableNotes language={language} notes={props.notes} />
+      <CellErrorTable invalidCells={invalidCells} />
+      <TableNotes notes={props.notes} />
       <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="download">
         <h2 id="download">{messages.download}</h2>
@@ -60,7 +55,6 @@ export const UploadSheetPage = (props: Props) => {
         <form method="get" action={routes.registrySheet()}>
           {provinces.length > 1 && (
             <SelectField
-              language={language}
               name="province"
               label={messages.province}
               options={[
@@ -82,7 +76,6 @@ export const UploadSheetPage = (props: Props) => {
         <form method="post" enctype="multipart/form-data" action={routes.registryUpload()}>
           <CsrfField />
           <SelectField
-            language={language}
             name="year"
             label={messages.year}
             hint={messages.yearHint}

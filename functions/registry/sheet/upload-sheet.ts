@@ -56,15 +56,20 @@ export async function uploadSheet(
   if (year === undefined)
     throw new InvalidInput(`The year of the blocs must be one of ${years.join(", ")}`);
   if (path.split("?")[0]?.endsWith(".xlsx")) return downloadSheet(deps, provinces, query, year);
-  const pageProps = { pageContext, provinces, years, year };
-  if (method === "GET") return htmlReply(UploadSheetPage(pageProps));
+  const pageProps = { provinces, years, year };
+  if (method === "GET") return htmlReply(pageContext, UploadSheetPage, pageProps);
   const table = await readRows(deps, readUpload);
   const { notes } = table;
   if (table.outcome !== "read")
-    return htmlReply(UploadSheetPage({ ...pageProps, refusal: table, notes }), 422);
+    return htmlReply(pageContext, UploadSheetPage, { ...pageProps, refusal: table, notes }, 422);
   const result = await validateAndStage(deps, viewer, provinces, { ...table, year });
   return "wrong" in result
-    ? htmlReply(UploadSheetPage({ ...pageProps, invalidCells: result.wrong, notes }), 422)
+    ? htmlReply(
+        pageContext,
+        UploadSheetPage,
+        { ...pageProps, invalidCells: result.wrong, notes },
+        422,
+      )
     : seeOther(routes.registryUploadPreview(result.id));
 }
 

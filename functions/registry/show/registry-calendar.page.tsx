@@ -1,18 +1,19 @@
-import type { Language, LocalDate } from "../../../schemas/primitives.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { ValidityCell } from "../editing/validity-cell.page.tsx";
 import { registryMessages } from "../editing/registry.messages.ts";
 
 type SeasonsProps = {
-  readonly language: Language;
   readonly seasons: readonly Season[];
   readonly campaigns: readonly Campaign[];
 };
 
-export const SeasonsTable = ({ language, seasons, campaigns }: SeasonsProps) => {
+export const SeasonsTable = ({ seasons, campaigns }: SeasonsProps) => {
+  const { language } = usePageContext();
   const registryText = registryMessages[language];
   const messages = registryText.seasons;
   const campaignName = (id: string) => campaigns.find((campaign) => campaign.id === id)?.name ?? "";
@@ -58,7 +59,8 @@ export const SeasonsTable = ({ language, seasons, campaigns }: SeasonsProps) => 
 
 type CampaignsProps = Omit<SeasonsProps, "seasons"> & { readonly day: LocalDate };
 
-export const CampaignsTable = ({ language, day, campaigns }: CampaignsProps) => {
+export const CampaignsTable = ({ day, campaigns }: CampaignsProps) => {
+  const { language } = usePageContext();
   const registryText = registryMessages[language];
   return (
     <DataTable

@@ -1,31 +1,24 @@
-import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { TextField } from "../../platform/components/forms/field.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { RoleFilterForm, type RolesProps, RolesTable } from "../role-list/registry-roles.page.tsx";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { SubjectLayout } from "./subject-layout.page.tsx";
 import { subjectMessages } from "./subjects.messages.ts";
 
-type FormProps = { readonly language: Language; readonly search: string };
+type FormProps = { readonly search: string };
 
 /** Renders the one search for people, units and roles. */
-export const RegistrySearchForm = ({ language, search }: FormProps) => {
+export const RegistrySearchForm = ({ search }: FormProps) => {
+  const { language } = usePageContext();
   const { label, hint, submit } = subjectMessages[language].search;
   return (
     <form class="find" method="get" action={routes.registry()} role="search">
-      <TextField
-        language={language}
-        name="q"
-        label={label}
-        hint={hint}
-        type="search"
-        value={search}
-        maxlength={80}
-      />
+      <TextField name="q" label={label} hint={hint} type="search" value={search} maxlength={80} />
       <Button kind="secondary">{submit}</Button>
     </form>
   );
@@ -44,33 +37,23 @@ type Props = RolesProps & { readonly unitSearch: UnitSearch | undefined };
 
 /** Renders the role holders and units that match a search. */
 export const RegistrySearchPage = (props: Props) => {
-  const { pageContext, filter, unitSearch } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { filter, unitSearch } = props;
   const messages = subjectMessages[language];
   return (
-    <SubjectLayout pageContext={pageContext} title={messages.search.title}>
-      {unitSearch ? (
-        <RegistrySearchForm language={language} search={filter.search} />
-      ) : (
-        <RoleFilterForm {...props} />
-      )}
+    <SubjectLayout title={messages.search.title}>
+      {unitSearch ? <RegistrySearchForm search={filter.search} /> : <RoleFilterForm {...props} />}
       <section aria-labelledby="roles">
         <h2 id="roles">{messages.titles.roles}</h2>
         <RolesTable {...props} />
       </section>
-      {unitSearch && <FoundUnits language={language} search={filter.search} {...unitSearch} />}
+      {unitSearch && <FoundUnits search={filter.search} {...unitSearch} />}
     </SubjectLayout>
   );
 };
 
-const FoundUnits = ({
-  language,
-  search,
-  units,
-  hasMore,
-  isByEnd,
-  alliances,
-}: FormProps & UnitSearch) => {
+const FoundUnits = ({ search, units, hasMore, isByEnd, alliances }: FormProps & UnitSearch) => {
+  const { language } = usePageContext();
   const messages = subjectMessages[language].search;
   const { kinds } = registryMessages[language];
   const listUrl = (name: string, value: string) =>

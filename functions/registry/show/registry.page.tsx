@@ -1,7 +1,7 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { authorityMessages } from "./authority.messages.ts";
 import { ProposalsTable } from "./registry-authority.page.tsx";
@@ -21,7 +21,6 @@ import { describeSubjects, type RegistryFacts } from "./subject-states.rules.ts"
 import { subjectMessages } from "./subjects.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly facts: RegistryFacts;
   /** Set if the URL names a year. That year's seasons and clusters are then shown in full. */
   readonly selectedYear: ClustersView | undefined;
@@ -36,8 +35,8 @@ type Props = {
 
 /** Renders the registry's start page: one search, and each subject with its state. */
 export const RegistryPage = (props: Props) => {
-  const { pageContext, facts, selectedYear, proposed } = props;
-  const { language, viewer } = pageContext;
+  const { language, viewer } = usePageContext();
+  const { facts, selectedYear, proposed } = props;
   const { title } = registryMessages[language];
   const { links, seasonsOf } = subjectMessages[language];
   // A subject's anchor is on its line, unless the page also shows the subject in full.
@@ -46,11 +45,11 @@ export const RegistryPage = (props: Props) => {
     ...(proposed ? ["proposals"] : []),
   ];
   return (
-    <Layout pageContext={pageContext} title={title} width="board">
+    <Layout title={title} width="board">
       <CompletedAction {...props} />
       <PageHead title={title} />
       <SetupChecklist tasks={props.setup} />
-      <RegistrySearchForm language={language} search="" />
+      <RegistrySearchForm search="" />
       <dl class="subjects">
         {describeSubjects(facts, language).map((subject) => (
           <div id={shownInFull.includes(subject.id) ? undefined : subject.id}>
@@ -75,7 +74,6 @@ export const RegistryPage = (props: Props) => {
           <section aria-labelledby="seasons">
             <h2 id="seasons">{seasonsOf(selectedYear.year)}</h2>
             <SeasonsTable
-              language={language}
               seasons={facts.seasons.filter(({ year }) => year === selectedYear.year)}
               campaigns={facts.campaigns}
             />
@@ -88,13 +86,8 @@ export const RegistryPage = (props: Props) => {
 };
 
 /** Renders the result of the form that led here. */
-const CompletedAction = ({
-  pageContext: { language },
-  handedOver,
-  proposed,
-  notice,
-  selectedYear,
-}: Props) => {
+const CompletedAction = ({ handedOver, proposed, notice, selectedYear }: Props) => {
+  const { language } = usePageContext();
   const messages = registryMessages[language];
   const authority = authorityMessages[language];
   return (

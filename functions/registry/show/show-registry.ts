@@ -52,20 +52,17 @@ const showSearchResults = async (
   const isByEnd = hasMatch && !query.has("anywhere");
   const found =
     byEnd && !isByEnd ? await registry.searchAllUnits(filter.search, "anywhere") : byEnd;
-  return htmlReply(
-    RegistrySearchPage({
-      pageContext,
-      filter,
-      roles: selectListPage(roles, query),
-      hasMoreRoles,
-      unitSearch: found && {
-        units: found.units.filter((unit) => isListedOrganisation(unit) && isInForce(unit, day)),
-        hasMore: found.hasMore,
-        isByEnd,
-        alliances: alliances.filter((alliance) => isInForce(alliance, day)),
-      },
-    }),
-  );
+  return htmlReply(pageContext, RegistrySearchPage, {
+    filter,
+    roles: selectListPage(roles, query),
+    hasMoreRoles,
+    unitSearch: found && {
+      units: found.units.filter((unit) => isListedOrganisation(unit) && isInForce(unit, day)),
+      hasMore: found.hasMore,
+      isByEnd,
+      alliances: alliances.filter((alliance) => isInForce(alliance, day)),
+    },
+  });
 };
 
 const showStartPage = async (
@@ -99,25 +96,22 @@ const showStartPage = async (
   const facts = { ...calendar, ...ofYear, day, seats, alliances };
   const sent = proposals.find(({ proposal }) => proposal.id === query.get("proposed"));
   const approvers = sent ? await findSecondApprovers(deps, sent.proposal) : [];
-  return htmlReply(
-    RegistryPage({
-      pageContext,
-      facts: {
-        ...facts,
-        regulations,
-        legalRegister: buildLegalRegister(legalChanges),
-        proposalCount: proposals.length,
-      },
-      selectedYear: requestedYear === undefined ? undefined : buildClustersView(facts),
-      setup:
-        officers && ofYear.isCurrentYear
-          ? pendingSetupChecklist(pageContext, { ...facts, officers })
-          : [],
-      notice: registryNotices.find((value) => value === query.get("said")),
-      handedOver: await loadHandOverSummary(deps, query),
-      proposed: sent && { ...sent, approvers: approvers.map(({ person }) => person.name) },
-    }),
-  );
+  return htmlReply(pageContext, RegistryPage, {
+    facts: {
+      ...facts,
+      regulations,
+      legalRegister: buildLegalRegister(legalChanges),
+      proposalCount: proposals.length,
+    },
+    selectedYear: requestedYear === undefined ? undefined : buildClustersView(facts),
+    setup:
+      officers && ofYear.isCurrentYear
+        ? pendingSetupChecklist(pageContext, { ...facts, officers })
+        : [],
+    notice: registryNotices.find((value) => value === query.get("said")),
+    handedOver: await loadHandOverSummary(deps, query),
+    proposed: sent && { ...sent, approvers: approvers.map(({ person }) => person.name) },
+  });
 };
 
 /** A registry with this many officers is past its first cooperative, so no more are read. */

@@ -46,21 +46,20 @@ const subjects: Readonly<Record<string, ShowSubject>> = {
         .then((seasons) => registry.listClusters(currentClusterYear(seasons, day))),
     ]);
     const vacancies = findVacancies({ day, seats, clusters, alliances });
-    return htmlReply(
-      RolesPage({
-        pageContext,
-        filter,
-        roles: selectListPage(roles, query),
-        hasMoreRoles,
-        vacancies,
-      }),
-    );
+    return htmlReply(pageContext, RolesPage, {
+      filter,
+      roles: selectListPage(roles, query),
+      hasMoreRoles,
+      vacancies,
+    });
   },
   seasons: async ({ registry }, { pageContext, query }, day) => {
     const { seasons, campaigns } = await loadCalendar(registry);
-    return htmlReply(
-      SeasonsPage({ pageContext, day, page: selectListPage(seasons, query), campaigns }),
-    );
+    return htmlReply(pageContext, SeasonsPage, {
+      day,
+      page: selectListPage(seasons, query),
+      campaigns,
+    });
   },
   clusters: async ({ registry }, { pageContext, query }, day) => {
     const seasons = await registry.listSeasons();
@@ -71,31 +70,34 @@ const subjects: Readonly<Record<string, ShowSubject>> = {
       registry.listAlliances(),
     ]);
     const view = buildClustersView({ day, year, clusters, previousClusters, seasons, alliances });
-    return htmlReply(ClustersPage({ pageContext, view }));
+    return htmlReply(pageContext, ClustersPage, { view });
   },
   campaigns: async ({ registry }, { pageContext, query }, day) => {
     const { campaigns } = await loadCalendar(registry);
-    return htmlReply(
-      CampaignsPage({ pageContext, day, page: selectListPage(newestFirst(campaigns), query) }),
-    );
+    return htmlReply(pageContext, CampaignsPage, {
+      day,
+      page: selectListPage(newestFirst(campaigns), query),
+    });
   },
   regulations: async ({ registry }, { pageContext, query }, day) => {
     const regulations = await registry.listRegulations();
     const listed = selectListPage(newestFirst(regulations), query);
-    return htmlReply(RegulationsPage({ pageContext, day, page: listed, regulations }));
+    return htmlReply(pageContext, RegulationsPage, { day, page: listed, regulations });
   },
   mergers: async ({ registry }, { pageContext, query }, day) => {
     const alliances = await registry.listAlliances();
     const merged = newestFirst(alliances.filter(({ predecessors }) => predecessors.length > 0));
-    return htmlReply(
-      MergersPage({ pageContext, day, page: selectListPage(merged, query), alliances }),
-    );
+    return htmlReply(pageContext, MergersPage, {
+      day,
+      page: selectListPage(merged, query),
+      alliances,
+    });
   },
   proposals: async (deps, { pageContext, query }, day) => {
     const proposals = await loadPendingProposals(deps);
-    return htmlReply(ProposalsPage({ pageContext, day, page: selectListPage(proposals, query) }));
+    return htmlReply(pageContext, ProposalsPage, { day, page: selectListPage(proposals, query) });
   },
-  power: (_deps, { pageContext }) => htmlReply(AuthorityPage({ pageContext })),
+  power: (_deps, { pageContext }) => htmlReply(pageContext, AuthorityPage, {}),
 };
 
 /** Shows the desk one subject of the registry. The subjects share a route to save stack resources. */

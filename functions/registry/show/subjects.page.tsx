@@ -6,6 +6,7 @@ import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { lawMessages } from "../law/law.messages.ts";
@@ -19,7 +20,7 @@ import { AuthoritySummary, ProposalsTable } from "./registry-authority.page.tsx"
 import { CampaignsTable, SeasonsTable } from "./registry-calendar.page.tsx";
 import { RegistryClusters } from "./registry-clusters.page.tsx";
 import { RegulationsTable } from "./registry-regulations.page.tsx";
-import { RoleFilterForm, type RolesProps, RolesTable } from "../role-list/registry-roles.page.tsx";
+import { RoleFilterForm, RolesTable, type RolesProps } from "../role-list/registry-roles.page.tsx";
 import type { ClustersView, PendingProposal } from "./registry-view.rules.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { RulesInForce } from "./rules-in-force.page.tsx";
@@ -27,19 +28,19 @@ import { SubjectLayout } from "./subject-layout.page.tsx";
 import { subjectMessages } from "./subjects.messages.ts";
 import { appointUrl, countVacantSeats, type Vacancy } from "../setup/vacancies.rules.ts";
 
-type Props = { readonly pageContext: PageContext };
-type ListProps<Item> = Props & { readonly day: LocalDate; readonly page: ListPage<Item> };
+type ListProps<Item> = { readonly day: LocalDate; readonly page: ListPage<Item> };
 
 const isAdministrator = ({ viewer }: PageContext): boolean =>
   viewer !== undefined && findViewerSeat(viewer, ["administrator"]) !== undefined;
 
 /** Renders the role holders, with the vacant seats folded above them. */
 export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vacancy[] }) => {
-  const { pageContext, vacancies } = props;
+  const pageContext = usePageContext();
+  const { vacancies } = props;
   const messages = subjectMessages[pageContext.language];
   const { roleNames, kinds } = registryMessages[pageContext.language];
   return (
-    <SubjectLayout pageContext={pageContext} title={messages.titles.roles}>
+    <SubjectLayout title={messages.titles.roles}>
       {vacancies.length > 0 && (
         <details>
           <summary>{messages.vacancies(countVacantSeats(vacancies))}</summary>
@@ -63,38 +64,37 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
 };
 
 export const SeasonsPage = ({
-  pageContext,
   page,
   campaigns,
 }: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) => {
-  const { language } = pageContext;
+  const { language } = usePageContext();
   return (
-    <SubjectLayout pageContext={pageContext} title={registryMessages[language].seasons.title}>
+    <SubjectLayout title={registryMessages[language].seasons.title}>
       <p>
         <ButtonLink href={routes.newSeason()}>
           {subjectMessages[language].links.newSeason}
         </ButtonLink>
       </p>
-      <SeasonsTable language={language} seasons={page.items} campaigns={campaigns} />
+      <SeasonsTable seasons={page.items} campaigns={campaigns} />
       <Pager page={page} />
     </SubjectLayout>
   );
 };
 
-export const ClustersPage = ({ pageContext, view }: Props & { readonly view: ClustersView }) => (
-  <SubjectLayout
-    pageContext={pageContext}
-    title={subjectMessages[pageContext.language].titles.clusters}
-  >
-    <RegistryClusters view={view} />
-  </SubjectLayout>
-);
-
-export const CampaignsPage = ({ pageContext, day, page }: ListProps<Campaign>) => {
-  const { language } = pageContext;
+export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
+  const { language } = usePageContext();
   return (
-    <SubjectLayout pageContext={pageContext} title={registryMessages[language].campaigns.title}>
-      <CampaignsTable language={language} day={day} campaigns={page.items} />
+    <SubjectLayout title={subjectMessages[language].titles.clusters}>
+      <RegistryClusters view={view} />
+    </SubjectLayout>
+  );
+};
+
+export const CampaignsPage = ({ day, page }: ListProps<Campaign>) => {
+  const { language } = usePageContext();
+  return (
+    <SubjectLayout title={registryMessages[language].campaigns.title}>
+      <CampaignsTable day={day} campaigns={page.items} />
       <Pager page={page} />
       <div class="acts">
         <a href={routes.campaigns()}>{subjectMessages[language].links.pledges}</a>
@@ -105,14 +105,13 @@ export const CampaignsPage = ({ pageContext, day, page }: ListProps<Campaign>) =
 
 /** Renders the entered vote regulations and the rules in force. The legal register has its own page. */
 export const RegulationsPage = ({
-  pageContext,
   day,
   page,
   regulations,
 }: ListProps<VoteRegulation> & { readonly regulations: readonly VoteRegulation[] }) => {
-  const { language } = pageContext;
+  const { language } = usePageContext();
   return (
-    <SubjectLayout pageContext={pageContext} title={subjectMessages[language].titles.regulations}>
+    <SubjectLayout title={subjectMessages[language].titles.regulations}>
       <div class="acts">
         <ButtonLink href={routes.newRegulation()}>{regulationMessages[language].title}</ButtonLink>
         <a href={routes.registryLaw()}>{lawMessages[language].title}</a>
@@ -131,16 +130,16 @@ export const RegulationsPage = ({
 
 /** Renders the merged alliances. An administrator can open a pending merger to undo it. */
 export const MergersPage = ({
-  pageContext,
   day,
   page,
   alliances,
 }: ListProps<Organisation> & { readonly alliances: readonly Organisation[] }) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const { titles, mergers: messages } = subjectMessages[language];
   const canMerge = isAdministrator(pageContext);
   return (
-    <SubjectLayout pageContext={pageContext} title={titles.mergers}>
+    <SubjectLayout title={titles.mergers}>
       {canMerge && (
         <p>
           <ButtonLink href={routes.newMerger()}>{mergeMessages[language].title}</ButtonLink>
@@ -174,18 +173,21 @@ export const MergersPage = ({
   );
 };
 
-export const ProposalsPage = ({ pageContext, page }: ListProps<PendingProposal>) => (
-  <SubjectLayout
-    pageContext={pageContext}
-    title={authorityMessages[pageContext.language].proposals}
-  >
-    <ProposalsTable proposals={page.items} />
-    <Pager page={page} />
-  </SubjectLayout>
-);
+export const ProposalsPage = ({ page }: ListProps<PendingProposal>) => {
+  const { language } = usePageContext();
+  return (
+    <SubjectLayout title={authorityMessages[language].proposals}>
+      <ProposalsTable proposals={page.items} />
+      <Pager page={page} />
+    </SubjectLayout>
+  );
+};
 
-export const AuthorityPage = ({ pageContext }: Props) => (
-  <SubjectLayout pageContext={pageContext} title={authorityMessages[pageContext.language].title}>
-    <AuthoritySummary />
-  </SubjectLayout>
-);
+export const AuthorityPage = () => {
+  const { language } = usePageContext();
+  return (
+    <SubjectLayout title={authorityMessages[language].title}>
+      <AuthoritySummary />
+    </SubjectLayout>
+  );
+};

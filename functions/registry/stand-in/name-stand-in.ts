@@ -55,7 +55,6 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
   const seats = listCoveredSeats(viewer.seats);
   const described = await mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today));
   const props = {
-    pageContext,
     hasSeats: seats.length > 0,
     needsApproval: seats.some(({ role }) => isDecidingRole(role)),
     votes: viewer.seats.some(({ role }) => role === "cluster-voter" || role.startsWith("council-")),

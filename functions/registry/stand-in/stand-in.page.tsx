@@ -2,14 +2,13 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { standInMessages } from "../seats/stand-in.messages.ts";
 import type { standInForm } from "../seats/stand-in.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly form: StateOf<typeof standInForm>;
   readonly hasSeats: boolean;
   readonly needsApproval: boolean;
@@ -21,10 +20,11 @@ type Props = {
 
 /** Renders the form that names a stand-in, and those already named. */
 export const StandInPage = (props: Props) => {
-  const { pageContext, form, current, notice } = props;
-  const messages = standInMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { form, current, notice } = props;
+  const messages = standInMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       {notice && <Notice kind="done" title={messages[notice]} />}
       <PageHead title={messages.title} lead={props.hasSeats ? messages.lead : messages.none} />

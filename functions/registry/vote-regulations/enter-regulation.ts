@@ -44,28 +44,21 @@ export async function enterRegulation(
     form: regulationForm(pageContext.language, context),
     defaults: noRuleChange,
     isGoingBack: step === "edit",
-    render: (state) =>
-      RegulationPage({ pageContext, hasClusters: clusters.length > 0, form: state }),
+    render: (state) => RegulationPage({ hasClusters: clusters.length > 0, form: state }),
     save: async (values, posted) => {
       const regulation = toRegulation(values, context);
       const conflict = findConflictError(pageContext.language, regulation, existingRegulations);
       if (conflict) return { errors: conflict };
-      const renderSimulation = async (noApprover: boolean) => {
+      const showSimulation = async (noApprover: boolean) => {
         const [simulation, { version }] = await Promise.all([
           simulateRegulation(deps, regulation, form.get("after") ?? ""),
           deps.seatChanges.getLogHead(),
         ]);
         const formVersion = String(version);
-        return SimulateRegulationPage({
-          pageContext,
-          regulation,
-          simulation,
-          form: posted,
-          formVersion,
-          noApprover,
-        });
+        const props = { regulation, simulation, form: posted, formVersion, noApprover };
+        return htmlReply(pageContext, SimulateRegulationPage, props, noApprover ? 409 : 200);
       };
-      if (step !== "propose") return htmlReply(await renderSimulation(false));
+      if (step !== "propose") return showSimulation(false);
       const { person } = viewer;
       const proposed = await proposeChange(deps, {
         by: { person, seat },
@@ -79,7 +72,7 @@ export async function enterRegulation(
       });
       return proposed.outcome === "proposed"
         ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-        : htmlReply(await renderSimulation(true), 409);
+        : showSimulation(true);
     },
   });
 }

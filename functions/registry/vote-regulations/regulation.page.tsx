@@ -1,23 +1,24 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { regulationMessages } from "../vote-rules/regulate.messages.ts";
 import type { regulationForm } from "./regulation-form.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly hasClusters: boolean;
   readonly form: StateOf<typeof regulationForm>;
 };
 
 /** Renders the form for a voting regulation and what it changes in how votes are counted. */
-export const RegulationPage = ({ pageContext, hasClusters, form }: Props) => {
+export const RegulationPage = ({ hasClusters, form }: Props) => {
+  const pageContext = usePageContext();
   const messages = regulationMessages[pageContext.language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep

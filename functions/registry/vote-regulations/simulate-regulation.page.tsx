@@ -2,14 +2,14 @@ import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { RegulationDetails, SimulationResults } from "../vote-rules/rule-simulation.page.tsx";
 import type { RuleSimulation } from "../vote-rules/rule-simulation.rules.ts";
 import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
 import { regulationMessages } from "../vote-rules/regulate.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly regulation: VoteRegulation;
   readonly simulation: RuleSimulation;
   readonly form: FormState;
@@ -21,11 +21,12 @@ type Props = {
 
 /** Renders how a regulation would have changed past results, with the form that proposes it. */
 export const SimulateRegulationPage = (props: Props) => {
-  const { pageContext, regulation, simulation, form, noApprover } = props;
+  const pageContext = usePageContext();
+  const { regulation, simulation, form, noApprover } = props;
   const { language } = pageContext;
   const messages = regulationMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.simulation.title}>
+    <Layout title={messages.simulation.title}>
       {noApprover && (
         <Notice kind="problem" title={messages.alone}>
           <p>{messages.aloneNext}</p>

@@ -4,7 +4,8 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { approvalMessages } from "../proposals/agree.messages.ts";
 import { RegulationDetails } from "../vote-rules/rule-simulation.page.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
@@ -12,7 +13,6 @@ import type { FormState } from "../../platform/forms/form.rules.ts";
 import { regulationMessages } from "../vote-rules/regulate.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly regulation: VoteRegulation;
   /** The proposal that adopted the regulation, or that still awaits approval. */
   readonly proposal: SeatProposal;
@@ -26,13 +26,14 @@ type Props = {
  * Renders a manually entered regulation, with the form to withdraw it if it is not yet in force.
  */
 export const WithdrawRegulationPage = (props: Props) => {
-  const { pageContext, regulation, proposal, inForce, form, blockingSessions = [] } = props;
+  const pageContext = usePageContext();
+  const { regulation, proposal, inForce, form, blockingSessions = [] } = props;
   const { language } = pageContext;
   const regulationText = regulationMessages[language];
   const messages = regulationText.withdraw;
   const { by, agreedBy } = approvalMessages[language];
   return (
-    <Layout pageContext={pageContext} title={regulation.number}>
+    <Layout title={regulation.number}>
       <FormProblems form={form} />
       {blockingSessions.length > 0 && (
         <Notice kind="problem" title={messages.alreadyInvited(blockingSessions.join("; "))}>

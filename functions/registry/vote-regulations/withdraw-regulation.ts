@@ -45,20 +45,25 @@ export async function withdrawRegulation(
   const definition = withdrawalForm(pageContext.language);
   const inForce = proposal.answer && !canWithdrawRegulation(regulation, toLocalDate(clock.now()));
   const pageProps = {
-    pageContext,
     regulation,
     proposal,
     inForce: inForce === true,
     form: definition.blank({ reason: form.get("reason") ?? "" }),
   };
-  if (inForce && method === "POST") return htmlReply(WithdrawRegulationPage(pageProps), 409);
+  if (inForce && method === "POST")
+    return htmlReply(pageContext, WithdrawRegulationPage, pageProps, 409);
   return serveForm(request, {
     form: definition,
     render: (state) => WithdrawRegulationPage({ ...pageProps, form: state }),
     save: async ({ reason }) => {
       const blockingSessions = await findSessionsUsing(deps, regulation);
       if (blockingSessions.length > 0)
-        return htmlReply(WithdrawRegulationPage({ ...pageProps, blockingSessions }), 409);
+        return htmlReply(
+          pageContext,
+          WithdrawRegulationPage,
+          { ...pageProps, blockingSessions },
+          409,
+        );
 
       const { by, answer } = proposal;
       const ids = [by.personId, ...(answer ? [answer.by.personId] : [])];

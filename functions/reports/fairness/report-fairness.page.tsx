@@ -13,7 +13,6 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
 import { shareFindings } from "./findings.rules.ts";
@@ -24,7 +23,6 @@ import { VotesSection } from "./report-votes.page.tsx";
 import { shareRows } from "./shares.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly report: FairnessReport;
   readonly years: readonly number[];
 };
@@ -33,15 +31,15 @@ type Props = {
  * Renders the fairness report: award rotation, votes against scores, shares and results by
  * province.
  */
-export const FairnessReportPage = ({ pageContext, report, years }: Props) => {
-  const { language } = pageContext;
+export const FairnessReportPage = ({ report, years }: Props) => {
+  const { language } = usePageContext();
   const messages = fairnessMessages[language];
   const { period, nominated, asOf, withoutProvince } = report;
   const { from, to, award } = period;
   const awardLabel = award === undefined ? messages.allAwards : getAward(award).name[language];
   const isEmpty = nominated === 0 && report.awards === 0;
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       {period.shortened && (
         <Notice kind="info" title={messages.shortened.title(fairnessRules.maxPeriodYears)}>
           <p>{messages.shortened.next(from, to)}</p>
@@ -52,7 +50,7 @@ export const FairnessReportPage = ({ pageContext, report, years }: Props) => {
         caption={messages.over(awardLabel, from, to)}
         lead={messages.lead}
       />
-      <PeriodFilter pageContext={pageContext} report={report} years={years} />
+      <PeriodFilter report={report} years={years} />
       {isEmpty && (
         <Notice kind="info" title={messages.nothing.title}>
           <p>{messages.nothing.next}</p>
@@ -83,27 +81,20 @@ export const FairnessReportPage = ({ pageContext, report, years }: Props) => {
   );
 };
 
-const PeriodFilter = ({ pageContext: { language }, report: { period }, years }: Props) => {
+const PeriodFilter = ({ report: { period }, years }: Props) => {
+  const { language } = usePageContext();
   const { filter: messages, allAwards } = fairnessMessages[language];
   const yearOptions = years.map((year) => ({ value: String(year), label: String(year) }));
   return (
     <FilterRow action={routes.fairnessReport()} label={messages.label}>
       <SelectField
-        language={language}
         name="from"
         label={messages.from}
         value={String(period.from)}
         options={yearOptions}
       />
+      <SelectField name="to" label={messages.to} value={String(period.to)} options={yearOptions} />
       <SelectField
-        language={language}
-        name="to"
-        label={messages.to}
-        value={String(period.to)}
-        options={yearOptions}
-      />
-      <SelectField
-        language={language}
         name="award"
         label={messages.award}
         value={period.award ?? "all"}

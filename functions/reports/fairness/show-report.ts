@@ -42,7 +42,7 @@ export async function showFairnessReport(
     const name = fairnessMessages[language].sheetFile(period.from, period.to);
     return xlsxReply(bytes, name);
   }
-  return htmlReply(FairnessReportPage({ pageContext, report, years: selectableYears(thisYear) }));
+  return htmlReply(pageContext, FairnessReportPage, { report, years: selectableYears(thisYear) });
 }
 
 /**

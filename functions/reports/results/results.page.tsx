@@ -10,7 +10,6 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { seasonMessages } from "../season/season.messages.ts";
 import { summariseLaterChanges } from "./later-changes-text.rules.ts";
 import { lastDayOfPeriod, yearParts, resultsPeriodQuery } from "./period.rules.ts";
@@ -20,30 +19,27 @@ import { buildResultTables } from "./result-tables.rules.ts";
 import { formatResultsProse } from "./results-prose.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly results: ResultsReport;
   readonly years: readonly number[];
 };
 
 /** Renders the awards granted in a half-year or year, as report prose and as tables. */
-export const ResultsPage = ({ pageContext, results, years }: Props) => {
-  const { language } = pageContext;
+export const ResultsPage = ({ results, years }: Props) => {
+  const { language } = usePageContext();
   const messages = resultsMessages[language];
   const { period, asOf } = results;
   const query = resultsPeriodQuery(period);
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       <PageHead title={messages.title} caption={messages.period(period)} lead={messages.lead} />
       <FilterRow action={routes.resultsReport()} label={messages.filter.label}>
         <SelectField
-          language={language}
           name="year"
           label={messages.filter.year}
           value={String(period.year)}
           options={years.map((year) => ({ value: String(year), label: String(year) }))}
         />
         <SelectField
-          language={language}
           name="part"
           label={messages.filter.part}
           value={period.part}

@@ -47,9 +47,10 @@ export async function showResults(
   const name = `ket-qua-khen-thuong-${periodKeyPrefix(period)}`;
   switch (params["file"]) {
     case undefined:
-      return htmlReply(
-        ResultsPage({ pageContext, results, years: selectableYears(Number(today.slice(0, 4))) }),
-      );
+      return htmlReply(pageContext, ResultsPage, {
+        results,
+        years: selectableYears(Number(today.slice(0, 4))),
+      });
     case "report.docx":
       return docxReply(
         await deps.makeDocument(buildResultsDocument(results, today)),

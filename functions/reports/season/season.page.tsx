@@ -6,9 +6,9 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import type { DueDayForecast } from "./forecast.rules.ts";
 import { topLateHolders, type StageBacklog } from "./season.rules.ts";
@@ -21,7 +21,6 @@ export type HolderNameResolver = (place: Pick<WaitingCount, "awaited" | "placeId
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly at: Instant | undefined;
   readonly seasons: readonly Season[];
   readonly season: string;
@@ -35,12 +34,13 @@ type Props = {
  * Renders the season overview: nominations per stage by waiting time, and the forecast of delays.
  */
 export const SeasonPage = (props: Props) => {
-  const { pageContext, at, seasons, season } = props;
+  const pageContext = usePageContext();
+  const { at, seasons, season } = props;
   const { language } = pageContext;
   const messages = seasonMessages[language];
   const all = { value: "", label: messages.all };
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       <PageHead
         title={messages.title}
         lead={at === undefined ? messages.none : messages.lead(formatDateTime(at, language))}
@@ -52,7 +52,6 @@ export const SeasonPage = (props: Props) => {
       )}
       <FilterRow action={routes.deskSeason()} label={messages.filter} filtered={season !== ""}>
         <SelectField
-          language={language}
           name="season"
           label={messages.season}
           value={season}
@@ -70,7 +69,8 @@ const stageLabel = (awaited: WaitingCount["awaited"], language: Language): strin
     ? seasonMessages[language].backlog.revision
     : getStageRule(awaited).title[language];
 
-const BacklogSection = ({ pageContext: { language }, backlog }: Props) => {
+const BacklogSection = ({ backlog }: Props) => {
+  const { language } = usePageContext();
   const messages = seasonMessages[language].backlog;
   const maxCount = Math.max(1, ...backlog.map(({ count }) => count));
   const sum = (numbers: readonly number[]) => numbers.reduce((all, entry) => all + entry, 0);
@@ -145,7 +145,8 @@ const AgeBar = ({
   </svg>
 );
 
-const ForecastSection = ({ pageContext: { language, viewer }, late, nameOf }: Props) => {
+const ForecastSection = ({ late, nameOf }: Props) => {
+  const { language, viewer } = usePageContext();
   const messages = seasonMessages[language].late;
   const worst = (late ?? []).toSorted((entry, other) => other.expected - entry.expected).at(0);
   const topHolders = worst ? topLateHolders(worst) : [];

@@ -61,19 +61,16 @@ export async function showSeason(
     );
     return { name, people: people.map(({ person }) => person.name) };
   };
-  return htmlReply(
-    SeasonPage({
-      pageContext,
-      at: counts.at,
-      seasons,
-      season,
-      nameOf,
-      backlog: backlogByStage(waiting, today),
-      late: hasEnoughHistory(history)
-        ? forecastLateNominations(waiting, history, today).slice(0, maxForecastDays)
-        : undefined,
-    }),
-  );
+  return htmlReply(pageContext, SeasonPage, {
+    at: counts.at,
+    seasons,
+    season,
+    nameOf,
+    backlog: backlogByStage(waiting, today),
+    late: hasEnoughHistory(history)
+      ? forecastLateNominations(waiting, history, today).slice(0, maxForecastDays)
+      : undefined,
+  });
 }
 
 const roleByStage: Readonly<Record<Exclude<WaitingCount["awaited"], "revision">, RoleName>> = {

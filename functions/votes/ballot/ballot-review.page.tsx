@@ -3,7 +3,8 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { HiddenAnswers } from "../casting/hidden-answers.page.tsx";
 import { voteMessages } from "../session/votes.messages.ts";
 import { type BallotPaper, whyNotVotable } from "../casting/ballot.rules.ts";
@@ -11,19 +12,19 @@ import { ballotMessages } from "../casting/ballot.messages.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: SessionSummary;
   readonly paper: BallotPaper;
   readonly answers: readonly BallotAnswer[];
 };
 
 /** Renders the voter's choices for confirmation, with buttons to cast or edit the ballot. */
-export const BallotReviewPage = ({ pageContext, session, paper, answers }: Props) => {
+export const BallotReviewPage = ({ session, paper, answers }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ballotMessages[language];
   const findAnswer = (id: string) => answers.find(({ nominationId }) => nominationId === id);
   return (
-    <Layout pageContext={pageContext} title={messages.reviewTitle}>
+    <Layout title={messages.reviewTitle}>
       <PageHead title={messages.reviewTitle} caption={session.title} lead={messages.reviewLead} />
       <SummaryList
         rows={orderByAward(paper.candidates).map(({ nominationId, name }) => {

@@ -18,11 +18,11 @@ import type { BallotPaper } from "../casting/ballot.rules.ts";
 import { ballotMessages, formatCandidateScores } from "../casting/ballot.messages.ts";
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: SessionSummary;
   readonly paper: BallotPaper;
   readonly histories: ReadonlyMap<string, EarlierAwards>;
@@ -51,8 +51,8 @@ const dossierUrl = (pageContext: PageContext, { nominationId }: Candidate): stri
  * recused. Dossiers load on request, so the page reads none of them.
  */
 export const BallotPage = (props: Props) => {
+  const pageContext = usePageContext();
   const {
-    pageContext,
     session,
     paper,
     form,
@@ -66,7 +66,7 @@ export const BallotPage = (props: Props) => {
   const hasSeveralAwards = candidates[0]?.award !== candidates.at(-1)?.award;
   const first = candidates.find(({ nominationId }) => !paper.withdrawn.has(nominationId));
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board" script="viewer">
+    <Layout title={messages.title} width="board" script="viewer">
       <FormProblems form={form} />
       {notOffered && (
         <Notice kind="problem" title={messages.notOffered}>
@@ -155,14 +155,8 @@ type NomineeProps = Props & {
   readonly number: number;
 };
 
-const NomineeQuestion = ({
-  pageContext,
-  paper,
-  histories,
-  form,
-  candidate,
-  number,
-}: NomineeProps) => {
+const NomineeQuestion = ({ paper, histories, form, candidate, number }: NomineeProps) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ballotMessages[language];
   const { nominationId: id, name, declaredAwards = "" } = candidate;

@@ -3,9 +3,9 @@ import type { Pledge } from "../../../schemas/registry/pledge.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import type { Candidate, EarlierAwards } from "../../../schemas/votes/session.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { PageContextProvider } from "../../platform/components/use-page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FramedLayout } from "../../platform/components/documents/viewer.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { OfficeConsultation } from "../../nominations/consultation/offices.rules.ts";
 import type { AnsweredObjection } from "../../nominations/consultation/objections.rules.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
@@ -21,7 +21,6 @@ import type { Resubmission } from "../../nominations/evidence/resubmission.rules
 import type { StageResult } from "../../nominations/evidence/stage-results.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   /** The page is shown inside the ballot. */
   readonly isFramed: boolean;
   readonly candidate: Candidate;
@@ -46,7 +45,8 @@ type Props = {
  * Renders a nominee's dossier for a voter, in the version that was current when the list was fixed.
  */
 export const CandidatePage = (props: Props) => {
-  const { pageContext, candidate, isFramed } = props;
+  const pageContext = usePageContext();
+  const { candidate, isFramed } = props;
   const { language } = pageContext;
   const { name, award, organisationName, province, appraisedScore } = candidate;
   const facts = [
@@ -58,13 +58,11 @@ export const CandidatePage = (props: Props) => {
     <>
       <PageHead title={name} caption={awardTitle(award, language)} lead={facts.join(" · ")} />
       <ResubmissionCard
-        language={language}
         resubmission={props.resubmission}
         at={`${pagePathname(pageContext)}/files`}
       />
       <DossierReading
         award={award}
-        language={language}
         nomination={props.nomination}
         dossier={props.dossier}
         merit={candidate.merit}
@@ -76,16 +74,14 @@ export const CandidatePage = (props: Props) => {
         history={props.history}
         declaredAwards={candidate.declaredAwards}
       />
-      <ConsultationsSection language={language} consulted={props.consulted} />
-      <PublicObjections language={language} objections={props.objections} />
+      <ConsultationsSection consulted={props.consulted} />
+      <PublicObjections objections={props.objections} />
     </>
   );
   return isFramed ? (
-    <FramedLayout language={language} title={name}>
-      <PageContextProvider value={pageContext}>{content}</PageContextProvider>
-    </FramedLayout>
+    <FramedLayout title={name}>{content}</FramedLayout>
   ) : (
-    <Layout pageContext={pageContext} title={name} script="viewer">
+    <Layout title={name} script="viewer">
       {content}
       <p class="hint">{ballotMessages[language].back}</p>
     </Layout>

@@ -74,15 +74,15 @@ export async function castBallot(
   const mailStatus =
     receiptMailStatuses.find((status) => status === query.get("receipt")) ?? "offered";
   const mail = wasCastByThisLink ? { mailStatus, to: to.email } : undefined;
-  const state = { pageContext, session, status: outcome, mandate, contact, receipt: mail };
-  if (method === "GET") return htmlReply(BallotStatePage(state));
+  const state = { session, status: outcome, mandate, contact, receipt: mail };
+  if (method === "GET") return htmlReply(pageContext, BallotStatePage, state);
   if (wasCastByThisLink && form.get("step") === "receipt") {
     if (await deps.mailer.isHeld()) return seeOther(`${pagePathname(pageContext)}?receipt=held`);
     const wasSent = await resendReceipt(deps, session, to, receipt);
     return seeOther(`${pagePathname(pageContext)}?receipt=${wasSent ? "sent" : "failed"}`);
   }
   await resumeIfAllVoted(deps, session.id, session.round);
-  return htmlReply(BallotStatePage(state), 409);
+  return htmlReply(pageContext, BallotStatePage, state, 409);
 }
 
 /**
@@ -123,8 +123,9 @@ const showBallotForm = async (
   const opinion =
     !mandate && (await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId));
   return htmlReplyWithFrames(
-    BallotPage({
-      pageContext,
+    pageContext,
+    BallotPage,
+    {
       session,
       paper,
       histories,
@@ -133,7 +134,7 @@ const showBallotForm = async (
       ...formProps,
       form: formProps.form ?? ballotForm(pageContext.language, paper).blank(),
       hasOpinion: opinion !== false && opinion !== undefined,
-    }),
+    },
     status,
   );
 };
@@ -160,7 +161,7 @@ const handleBallotPost = async (
     return showBallotForm(deps, context, { form: parsed.form }, 422);
   }
   if (step === "review") {
-    return htmlReply(BallotReviewPage({ pageContext, session, paper, answers: parsed.answers }));
+    return htmlReply(pageContext, BallotReviewPage, { session, paper, answers: parsed.answers });
   }
   const to = receiptRecipient(voter, mandate);
   const result = await submitBallot(deps, session, voter, {
@@ -174,7 +175,9 @@ const handleBallotPost = async (
   if (result.outcome !== "cast") {
     const contact = await loadDeskContact(deps);
     return htmlReply(
-      BallotStatePage({ pageContext, session, status: result.outcome, contact }),
+      pageContext,
+      BallotStatePage,
+      { session, status: result.outcome, contact },
       409,
     );
   }

@@ -64,23 +64,20 @@ export async function showCandidateDossier(
       deps.nominations.listEvents(candidate.nominationId),
     ]);
     const history = histories.get(candidate.nominationId) ?? [];
-    return htmlReplyWithFrames(
-      CandidatePage({
-        pageContext,
-        isFramed: isFramedRequest(request),
-        candidate,
-        nomination,
-        dossier,
-        files,
-        resubmission: await loadResubmission(deps, dossier, events),
-        history,
-        scores,
-        pledge,
-        results: listStageResults(events),
-        consulted: extractConsultations(events, deps.clock.now()),
-        objections: extractAnsweredObjections(events),
-      }),
-    );
+    return htmlReplyWithFrames(pageContext, CandidatePage, {
+      isFramed: isFramedRequest(request),
+      candidate,
+      nomination,
+      dossier,
+      files,
+      resubmission: await loadResubmission(deps, dossier, events),
+      history,
+      scores,
+      pledge,
+      results: listStageResults(events),
+      consulted: extractConsultations(events, deps.clock.now()),
+      objections: extractAnsweredObjections(events),
+    });
   }
   return redirectToSubmittedFile(deps, dossier, files, fileId, open);
 }

@@ -173,7 +173,6 @@ async function show(
   const props = {
     ...context,
     ...problems,
-    pageContext,
     isOrganiser: findOrganiserSeat(viewer, bloc) !== undefined,
     mayConfirm: mayConfirmMeeting(viewer, bloc, meeting),
     uploadStatus: getUploadStatus(query, files),
@@ -182,7 +181,7 @@ async function show(
         ? await deps.files.createUploadForm(meeting.id, "minutes", returnTo)
         : undefined,
   };
-  return htmlReply(BlocMeetingPage(props), status);
+  return htmlReply(pageContext, BlocMeetingPage, props, status);
 }
 
 export const handler = page({

@@ -20,15 +20,14 @@ import {
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { blocsPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import { describeEntry, meetingAnswerForms } from "./bloc-meeting.rules.ts";
 
 export type MeetingPageProps = {
-  readonly pageContext: PageContext;
   readonly season: Season;
   readonly bloc: Cluster;
   readonly meeting: BlocMeeting;
@@ -44,7 +43,8 @@ export type MeetingPageProps = {
 };
 
 export const BlocMeetingPage = (props: MeetingPageProps) => {
-  const { pageContext, season, bloc, meeting, uploadStatus, obstacle } = props;
+  const pageContext = usePageContext();
+  const { season, bloc, meeting, uploadStatus, obstacle } = props;
   const { language } = pageContext;
   const messages = blocMeetingMessages[language];
   const { state, returned, sent, confirmed } = meeting;
@@ -56,7 +56,6 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
       : [];
   return (
     <Layout
-      pageContext={pageContext}
       title={messages.title}
       script="upload"
       {...(uploadStatus?.outcome === "checking" && {
@@ -117,7 +116,8 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
   );
 };
 
-const Minutes = ({ pageContext: { language }, meeting, files, uploadForm }: MeetingPageProps) => {
+const Minutes = ({ meeting, files, uploadForm }: MeetingPageProps) => {
+  const { language } = usePageContext();
   const messages = blocMeetingMessages[language];
   const path = routes.meeting(meeting.id);
   const pages = currentFiles(files);
@@ -159,7 +159,6 @@ const Minutes = ({ pageContext: { language }, meeting, files, uploadForm }: Meet
             <p class="field-error">{text}</p>
           ))}
           <UploadForm
-            language={language}
             name="minutes"
             label={messages.minutes}
             form={uploadForm}
@@ -176,8 +175,8 @@ const Minutes = ({ pageContext: { language }, meeting, files, uploadForm }: Meet
 };
 
 const Actions = (props: MeetingPageProps) => {
+  const { language } = usePageContext();
   const {
-    pageContext: { language },
     meeting: { id, state, version },
     mayConfirm,
   } = props;

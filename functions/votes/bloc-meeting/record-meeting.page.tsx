@@ -1,24 +1,24 @@
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { blocsPath, newBlocSessionPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly season: Season;
   readonly bloc: Cluster;
   readonly form?: FormState;
   readonly obstacle?: MeetingObstacle;
 };
 
-export const RecordMeetingPage = ({ pageContext, season, bloc, form, obstacle }: Props) => {
-  const messages = blocMeetingMessages[pageContext.language];
+export const RecordMeetingPage = ({ season, bloc, form, obstacle }: Props) => {
+  const { language } = usePageContext();
+  const messages = blocMeetingMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.record}>
+    <Layout title={messages.record}>
       {form && <FormProblems form={form} />}
       <PageHead
         title={messages.record}

@@ -43,11 +43,13 @@ export function recordMeeting(
       hasOtherReviewer(deps, bloc, authorIds),
     ]);
     if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
-    const props = { pageContext, season, bloc };
+    const props = { season, bloc };
     const obstacle = choices.nominees.length === 0 ? "empty" : canBeConfirmed ? undefined : "alone";
     if (obstacle)
       return htmlReply(
-        RecordMeetingPage({ ...props, obstacle }),
+        pageContext,
+        RecordMeetingPage,
+        { ...props, obstacle },
         request.method === "GET" ? 200 : 409,
       );
     return serveForm(request, {

@@ -8,7 +8,7 @@ import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
 import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
@@ -37,7 +37,6 @@ export type BallotStatus =
 export const receiptMailStatuses = ["new", "sent", "failed", "held", "offered"] as const;
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly status: BallotStatus;
   /** The member's deputy, if any. */
@@ -60,7 +59,8 @@ const noticeKinds: Partial<Record<BallotStatus, NoticeKind>> = {
  * entered, deputy named, too early or too late.
  */
 export const BallotStatePage = (props: Props) => {
-  const { pageContext, session, status, mandate, receipt, contact } = props;
+  const pageContext = usePageContext();
+  const { session, status, mandate, receipt, contact } = props;
   const messages = ballotMessages[pageContext.language];
   const contactMessages = linkProblemMessages[pageContext.language];
   const closesAt = formatDateTime(session.closesAt, pageContext.language);
@@ -72,7 +72,7 @@ export const BallotStatePage = (props: Props) => {
   const deputy = mandate === undefined ? "" : `${mandate.name}, ${mandate.position}`;
   const kind = noticeKinds[status] ?? "warning";
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead title={session.title} caption={session.bodyName} />
       <Notice kind={kind} title={title}>
         <p>{tell(status === "not-yet" ? opensAt : closesAt, deputy)}</p>

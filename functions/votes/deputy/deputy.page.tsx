@@ -6,15 +6,15 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { type DeputyForm, type deputyForm, takeBackForm } from "./deputy.rules.ts";
 import { deputyMessages } from "./deputy.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: SessionSummary;
   readonly rule: Pick<AbsenceRule, "deputyIs">;
   readonly form: StateOf<typeof deputyForm>;
@@ -23,11 +23,12 @@ type Props = {
 };
 
 /** Renders the form on which a member who cannot take part names a deputy. */
-export const DeputyPage = ({ pageContext, session, rule, form, notOffered }: Props) => {
+export const DeputyPage = ({ session, rule, form, notOffered }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = deputyMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       {notOffered === true && (
         <Notice kind="problem" title={messages.notOffered}>
@@ -54,7 +55,6 @@ export const DeputyPage = ({ pageContext, session, rule, form, notOffered }: Pro
 };
 
 type DeputyReviewPageProps = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly member: Voter;
   /** The mandate that confirming would create. */
@@ -66,20 +66,15 @@ type DeputyReviewPageProps = {
  * Renders the confirmation page for naming a deputy, including the nominees the deputy may not vote
  * on.
  */
-export const DeputyReviewPage = ({
-  pageContext,
-  session,
-  member,
-  mandate,
-  form,
-}: DeputyReviewPageProps) => {
+export const DeputyReviewPage = ({ session, member, mandate, form }: DeputyReviewPageProps) => {
+  const pageContext = usePageContext();
   const messages = deputyMessages[pageContext.language];
   const recusedIds = [...member.recusedFrom, ...mandate.recusedFrom];
   const recused = roundCandidates(session, mandate.round)
     .filter(({ nominationId }) => recusedIds.includes(nominationId))
     .map(({ name }) => name);
   return (
-    <Layout pageContext={pageContext} title={messages.reviewTitle}>
+    <Layout title={messages.reviewTitle}>
       <PageHead title={messages.reviewTitle} caption={session.title} lead={messages.replaces} />
       <SummaryList
         rows={[
@@ -108,7 +103,6 @@ export const DeputyReviewPage = ({
 };
 
 type NamedDeputyPageProps = {
-  readonly pageContext: PageContext;
   readonly session: SessionSummary;
   readonly mandate: Mandate;
   /** The submitted form, if it lacked the choice to withdraw the deputy. */
@@ -116,15 +110,12 @@ type NamedDeputyPageProps = {
 };
 
 /** Renders a member's current deputy, with a form to withdraw them. */
-export const NamedDeputyPage = ({
-  pageContext,
-  session,
-  mandate,
-  form = takeBackForm(pageContext.language).blank(),
-}: NamedDeputyPageProps) => {
-  const messages = deputyMessages[pageContext.language];
+export const NamedDeputyPage = ({ session, mandate, form: posted }: NamedDeputyPageProps) => {
+  const { language } = usePageContext();
+  const form = posted ?? takeBackForm(language).blank();
+  const messages = deputyMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.namedTitle}>
+    <Layout title={messages.namedTitle}>
       <FormProblems form={form} />
       <PageHead title={session.title} caption={session.bodyName} />
       <Notice kind="done" title={messages.namedTitle}>

@@ -63,13 +63,9 @@ const showBallotStatus = async (
     path: pagePathname(pageContext).replace(/\/deputy$/, ""),
   };
   return htmlReply(
-    BallotStatePage({
-      pageContext: ballotContext,
-      session,
-      status: ballotStatus,
-      mandate,
-      contact,
-    }),
+    ballotContext,
+    BallotStatePage,
+    { session, status: ballotStatus, mandate, contact },
     status,
   );
 };
@@ -80,15 +76,12 @@ const showDeputyPage = ({
   request: { pageContext },
 }: DeputyContext): Promise<Reply> =>
   mandate
-    ? htmlReply(NamedDeputyPage({ pageContext, session, mandate }))
-    : htmlReply(
-        DeputyPage({
-          pageContext,
-          session,
-          rule: absenceRuleFor(session),
-          form: deputyForm(pageContext.language).blank(),
-        }),
-      );
+    ? htmlReply(pageContext, NamedDeputyPage, { session, mandate })
+    : htmlReply(pageContext, DeputyPage, {
+        session,
+        rule: absenceRuleFor(session),
+        form: deputyForm(pageContext.language).blank(),
+      });
 
 const handleDeputyPost = async (
   deps: Parameters<typeof nameDeputy>[0],
@@ -100,13 +93,13 @@ const handleDeputyPost = async (
   const step = form.getAll("step").join();
   if (step === "" && mandate) {
     const unticked = takeBackForm(pageContext.language).parse(form);
-    return htmlReply(NamedDeputyPage({ pageContext, session, mandate, form: unticked }), 422);
+    return htmlReply(pageContext, NamedDeputyPage, { session, mandate, form: unticked }, 422);
   }
   if (step === "take-back") {
     if (!mandate) return seeOther(ballotPath(context));
     // The mandate shown on the form may have been replaced since.
     if (form.get("mandate") !== mandate.id)
-      return htmlReply(NamedDeputyPage({ pageContext, session, mandate }), 409);
+      return htmlReply(pageContext, NamedDeputyPage, { session, mandate }, 409);
     const outcome = await withdrawDeputy(deps, session, voter, mandate);
     if (outcome === "already-cast") return showBallotStatus(deps, context, "by-deputy", 409);
     if (outcome === "closed") return showBallotStatus(deps, context, "closed", 409);
@@ -117,30 +110,32 @@ const handleDeputyPost = async (
   // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw
   // the current one first.
   if (mandate && (step !== "name" || values?.email !== mandate.email)) {
-    return htmlReply(NamedDeputyPage({ pageContext, session, mandate }), 409);
+    return htmlReply(pageContext, NamedDeputyPage, { session, mandate }, 409);
   }
-  const props = { pageContext, session, rule, form: { ...parsed, errors: [] } };
-  if (step === "edit") return htmlReply(DeputyPage(props));
+  const props = { session, rule, form: { ...parsed, errors: [] } };
+  if (step === "edit") return htmlReply(pageContext, DeputyPage, props);
   if (step !== "review" && step !== "name")
-    return htmlReply(DeputyPage({ ...props, notOffered: true }), 400);
-  if (!values) return htmlReply(DeputyPage({ ...props, form: parsed }), 422);
+    return htmlReply(pageContext, DeputyPage, { ...props, notOffered: true }, 400);
+  if (!values) return htmlReply(pageContext, DeputyPage, { ...props, form: parsed }, 422);
   const refuse = ({ field, problem }: DeputyFormError) => {
     const message = deputyMessages[pageContext.language].errors[problem];
-    return htmlReply(DeputyPage({ ...props, form: withErrors(parsed, { [field]: message }) }), 422);
+    return htmlReply(
+      pageContext,
+      DeputyPage,
+      { ...props, form: withErrors(parsed, { [field]: message }) },
+      422,
+    );
   };
   if (step === "review") {
     const mandates = await loadMandates(deps, session, session.round);
     const prepared = await prepareMandate(deps, { session, mandates }, voter, values);
     if (prepared.error) return refuse(prepared.error);
-    return htmlReply(
-      DeputyReviewPage({
-        pageContext,
-        session,
-        member: voter,
-        mandate: prepared.mandate,
-        form: values,
-      }),
-    );
+    return htmlReply(pageContext, DeputyReviewPage, {
+      session,
+      member: voter,
+      mandate: prepared.mandate,
+      form: values,
+    });
   }
   const result = await nameDeputy(deps, session, voter, values);
   switch (result.outcome) {
@@ -149,7 +144,7 @@ const handleDeputyPost = async (
     case "named":
       return result.mandate.email === values.email
         ? seeOther(pagePathname(pageContext))
-        : htmlReply(NamedDeputyPage({ pageContext, session, mandate: result.mandate }), 409);
+        : htmlReply(pageContext, NamedDeputyPage, { session, mandate: result.mandate }, 409);
     case "seat-passed":
       return showDeadLink(deps, pageContext, "role-passed");
     case "already-cast":

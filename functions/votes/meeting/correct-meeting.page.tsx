@@ -4,14 +4,13 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { meetingMessages } from "../session/meeting.messages.ts";
 import { MeetingFields } from "../session/meeting-fields.page.tsx";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly form: FormState;
   /** The session is announced or cancelled. */
@@ -19,12 +18,13 @@ type Props = {
 };
 
 /** Renders the form that corrects what the minutes will say about the meeting. */
-export const CorrectMeetingPage = ({ pageContext, session, form, isClosed }: Props) => {
+export const CorrectMeetingPage = ({ session, form, isClosed }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = meetingMessages[language].correct;
   const back = { href: routes.session(session.id), label: messages.back };
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       {!isClosed && <FormProblems form={form} />}
       <PageHead title={messages.title} caption={session.title} lead={messages.lead} />
       {isClosed ? (

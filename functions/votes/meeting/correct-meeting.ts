@@ -27,8 +27,8 @@ export async function correctMeeting(
   const storedInput = (latest: Session) => toMeetingInput(withCorrectedMeeting(latest).meeting);
   const show = (latest: Session, state: FormState, status: number) => {
     const isClosed = !canCorrectMeeting(latest);
-    const props = { pageContext, session: latest, form: state, isClosed };
-    return htmlReply(CorrectMeetingPage(props), isClosed ? 409 : status);
+    const props = { session: latest, form: state, isClosed };
+    return htmlReply(pageContext, CorrectMeetingPage, props, isClosed ? 409 : status);
   };
   if (method === "GET") return show(session, definition.edit(storedInput(session)), 200);
 

@@ -13,7 +13,6 @@ import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx"
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { OptionalFields } from "../../platform/forms/optional-fields.page.tsx";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
@@ -25,7 +24,6 @@ import type { IneligibilityReason } from "./eligibility.rules.ts";
 import { Fold } from "../../platform/components/fold.tsx";
 
 type Props = {
-  readonly pageContext: PageContext;
   /**
    * The new session's id, generated in advance so that submitting the form twice opens only one
    * session.
@@ -48,12 +46,13 @@ type Props = {
 
 /** Renders the form for opening a session: its nominations, electorate and voting period. */
 export const OpenSessionPage = (props: Props) => {
-  const { pageContext, formId, bodyName, seasonName, eligible, ineligible, form, bloc } = props;
+  const pageContext = usePageContext();
+  const { formId, bodyName, seasonName, eligible, ineligible, form, bloc } = props;
   const { language } = pageContext;
   const messages = openingMessages[language].form;
   const meeting = meetingMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={seasonName} lead={messages.lead(bodyName)} />
       {bloc && (
@@ -103,8 +102,9 @@ export const OpenSessionPage = (props: Props) => {
   );
 };
 
-const ElectorateTable = ({ pageContext, eligible, electorate, quorum }: Props) => {
-  const messages = openingMessages[pageContext.language].form;
+const ElectorateTable = ({ eligible, electorate, quorum }: Props) => {
+  const { language } = usePageContext();
+  const messages = openingMessages[language].form;
   const recusedNames = ({ recusedFrom }: Voter) =>
     eligible
       .filter(({ nominationId }) => recusedFrom.includes(nominationId))

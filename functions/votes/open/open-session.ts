@@ -141,18 +141,15 @@ const showPreview = (
   form: SessionForm,
   { session, list }: Extract<PrepareSessionResult, { outcome: "prepared" }>,
 ): Promise<Reply> =>
-  htmlReply(
-    PreviewSessionPage({
-      pageContext: request.pageContext,
-      session,
-      form,
-      ineligible: list.ineligible,
-      seasonName: season.name,
-      keptBack: list.eligible
-        .filter(({ nominationId }) => !form.nominations.includes(nominationId))
-        .map(({ name }) => name),
-    }),
-  );
+  htmlReply(request.pageContext, PreviewSessionPage, {
+    session,
+    form,
+    ineligible: list.ineligible,
+    seasonName: season.name,
+    keptBack: list.eligible
+      .filter(({ nominationId }) => !form.nominations.includes(nominationId))
+      .map(({ name }) => name),
+  });
 
 const bodyDisplayName = ({ request, body }: FormContext): string =>
   body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;
@@ -184,8 +181,7 @@ const showForm = async (
       selectedIds: errors.length > 0 ? input.getAll("nominations") : [],
     },
   );
-  const markup = OpenSessionPage({
-    pageContext: request.pageContext,
+  const props = {
     formId,
     bodyName: bodyDisplayName(context),
     seasonName: season.name,
@@ -202,8 +198,8 @@ const showForm = async (
       input,
       errors,
     },
-  });
-  return htmlReply(markup, errors.length > 0 ? 422 : 200);
+  };
+  return htmlReply(request.pageContext, OpenSessionPage, props, errors.length > 0 ? 422 : 200);
 };
 
 export const handler = page({

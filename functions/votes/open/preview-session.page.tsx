@@ -6,7 +6,6 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { describeVoteRule } from "../schedule/describe-rule.rules.ts";
@@ -23,7 +22,6 @@ import type { SessionForm } from "../schedule/session-form.rules.ts";
 import type { IneligibilityReason } from "./eligibility.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   /** The session that confirming would open. Not stored yet. */
   readonly session: Session;
   readonly seasonName: string;
@@ -41,14 +39,14 @@ type Props = {
  * rules.
  */
 export const PreviewSessionPage = (props: Props) => {
-  const { pageContext, session, seasonName, keptBack, ineligible } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { session, seasonName, keptBack, ineligible } = props;
   const messages = openingMessages[language].preview;
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <PageHead title={messages.title} caption={seasonName} lead={messages.lead} />
-      <SessionSummary pageContext={pageContext} session={session} />
-      <InvitedVoters pageContext={pageContext} session={session} />
+      <SessionSummary session={session} />
+      <InvitedVoters session={session} />
       <NomineeTable session={session} />
       {keptBack.length > 0 && (
         <p>{messages.keptBack(keptBack.join("; "), session.keptBack?.reason ?? "")}</p>
@@ -60,10 +58,8 @@ export const PreviewSessionPage = (props: Props) => {
   );
 };
 
-const SessionSummary = ({
-  pageContext: { language },
-  session,
-}: Pick<Props, "pageContext" | "session">) => {
+const SessionSummary = ({ session }: Pick<Props, "session">) => {
+  const { language } = usePageContext();
   const { show } = sessionMessages[language];
   const messages = openingMessages[language].preview;
   const { title, bodyName, calledAt, opensAt, closesAt, note, agenda = [] } = session;
@@ -85,10 +81,8 @@ const SessionSummary = ({
   );
 };
 
-const InvitedVoters = ({
-  pageContext: { language },
-  session,
-}: Pick<Props, "pageContext" | "session">) => {
+const InvitedVoters = ({ session }: Pick<Props, "session">) => {
+  const { language } = usePageContext();
   const messages = openingMessages[language].preview;
   const { candidates, electorate, opensAt } = session;
   const invited = roundVoters(session, 1);
@@ -121,11 +115,12 @@ const InvitedVoters = ({
   );
 };
 
-const ConfirmOpening = ({ pageContext, session, form }: Props) => {
-  const messages = openingMessages[pageContext.language].preview;
+const ConfirmOpening = ({ session, form }: Props) => {
+  const { language, path } = usePageContext();
+  const messages = openingMessages[language].preview;
   return (
     <ConfirmStep
-      action={pageContext.path}
+      action={path}
       submitLabel={messages.open}
       preview={{ step: "open", edit: messages.edit }}
       values={{

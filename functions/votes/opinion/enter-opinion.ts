@@ -99,13 +99,12 @@ export async function enterOpinionRoute(
         ? { href: `${pagePathname(pageContext)}/scan`, scan: opinion.scan }
         : undefined;
     const pageProps = {
-      pageContext,
       session,
       member,
       opinionStatus: { status },
       scan: visibleScan,
     } as const;
-    return htmlReply(OpinionStatusPage(pageProps), method === "POST" ? 409 : 200);
+    return htmlReply(pageContext, OpinionStatusPage, pageProps, method === "POST" ? 409 : 200);
   }
   return method === "POST"
     ? handleOpinionPost(deps, context)
@@ -163,8 +162,9 @@ const showOpinionForm = async (
       toBallotInput(await loadOwnReading(deps, context)),
     );
   return htmlReplyWithFrames(
-    OpinionPage({
-      pageContext,
+    pageContext,
+    OpinionPage,
+    {
       session,
       member,
       reader,
@@ -186,7 +186,7 @@ const showOpinionForm = async (
       }),
       ...formProps,
       form,
-    }),
+    },
     status,
   );
 };
@@ -212,7 +212,7 @@ const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Pr
   }
   if (result.outcome !== "kept") {
     const opinionStatus = { status: result.outcome };
-    return htmlReply(OpinionStatusPage({ pageContext, session, member, opinionStatus }), 409);
+    return htmlReply(pageContext, OpinionStatusPage, { session, member, opinionStatus }, 409);
   }
   const { opinion, differences } = result;
   return differences.length === 0

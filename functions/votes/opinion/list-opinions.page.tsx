@@ -3,7 +3,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { OpinionStatus } from "./opinion.rules.ts";
 import { opinionMessages } from "../casting/opinion.messages.ts";
@@ -18,7 +18,6 @@ export type AbsentMember = {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: SessionSummary;
   readonly reader: OpinionReaderRole;
   /** The session still accepts ballots. */
@@ -32,17 +31,11 @@ type Props = {
  * Renders the members whose written opinions the viewer may enter or check, with the status of
  * each.
  */
-export const ListOpinionsPage = ({
-  pageContext,
-  session,
-  reader,
-  open,
-  counted,
-  members,
-}: Props) => {
-  const messages = opinionMessages[pageContext.language];
+export const ListOpinionsPage = ({ session, reader, open, counted, members }: Props) => {
+  const { language } = usePageContext();
+  const messages = opinionMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <PageHead title={messages.title} caption={session.title} lead={messages.lead} />
       {!counted && <Notice kind="warning" title={messages.notCounted} />}
       {counted && !open && <Notice kind="info" title={messages.closed} />}

@@ -40,7 +40,7 @@ export async function listOpinions(
       (open && reader === "enters") || (opinionStatus && personId !== viewer.person.id),
   );
   const counted = absenceRuleFor(session).written === "counted";
-  return htmlReply(ListOpinionsPage({ pageContext, session, reader, open, counted, members }));
+  return htmlReply(pageContext, ListOpinionsPage, { session, reader, open, counted, members });
 }
 
 /**

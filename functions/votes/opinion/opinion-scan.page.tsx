@@ -1,5 +1,4 @@
 import { maxOpinionFiles, type PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import { assetPaths } from "../../platform/assets/paths.ts";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -9,6 +8,7 @@ import {
   type PresignedUploadForm,
 } from "../../platform/components/forms/upload-form.tsx";
 import { Viewer } from "../../platform/components/documents/viewer.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { filesMessages } from "../../nominations/files/files.messages.ts";
 import { describeFileRefusal } from "../../nominations/files/refusals.messages.ts";
 import type { ScanUploadStatus } from "./opinion.rules.ts";
@@ -16,7 +16,6 @@ import { opinionMessages } from "../casting/opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 
 type Props = {
-  readonly language: Language;
   /** URL of the newest scan. */
   readonly href: string;
   readonly scan: PinnedScan | undefined;
@@ -29,14 +28,8 @@ type Props = {
 const scanTypes = ".pdf,.jpg,.jpeg,.png,.webp,application/pdf,image/jpeg,image/png,image/webp";
 
 /** Renders a written opinion's scan with its upload status and upload forms. */
-export const OpinionScanSection = ({
-  language,
-  href,
-  scan,
-  upload,
-  addPage,
-  uploadStatus,
-}: Props) => {
+export const OpinionScanSection = ({ href, scan, upload, addPage, uploadStatus }: Props) => {
+  const { language } = usePageContext();
   const messages = opinionMessages[language];
   const pageMessages = filesMessages[language];
   const pages = scan ? scanPages(scan) : [];
@@ -45,7 +38,7 @@ export const OpinionScanSection = ({
   return (
     <section id="scan" aria-labelledby="scan-title">
       <h2 id="scan-title">{messages.scanTitle}</h2>
-      <UploadStatusNotice language={language} uploadStatus={uploadStatus} />
+      <UploadStatusNotice uploadStatus={uploadStatus} />
       {scan && (
         <FileList>
           {pages.map((page, index) => (
@@ -70,7 +63,6 @@ export const OpinionScanSection = ({
       {upload && <p class="hint">{messages.scanHint}</p>}
       {upload && uploadStatus?.outcome !== "checking" && (
         <UploadForm
-          language={language}
           name="scan"
           label={messages.scanFile}
           accept={scanTypes}
@@ -80,7 +72,6 @@ export const OpinionScanSection = ({
       )}
       {addPage && mayAdd && (
         <UploadForm
-          language={language}
           name="scan-page"
           label={pageMessages.addPage}
           accept={scanTypes}
@@ -88,15 +79,13 @@ export const OpinionScanSection = ({
           submitLabel={pageMessages.addPage}
         />
       )}
-      {(upload ?? addPage) && <UploadExpiryNote language={language} />}
+      {(upload ?? addPage) && <UploadExpiryNote />}
     </section>
   );
 };
 
-const UploadStatusNotice = ({
-  language,
-  uploadStatus,
-}: Pick<Props, "language" | "uploadStatus">) => {
+const UploadStatusNotice = ({ uploadStatus }: Pick<Props, "uploadStatus">) => {
+  const { language } = usePageContext();
   const messages = opinionMessages[language];
   switch (uploadStatus?.outcome) {
     case undefined:

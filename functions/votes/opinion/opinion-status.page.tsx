@@ -1,11 +1,10 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import type { SessionSummary, Voter } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { OpinionStatus } from "./opinion.rules.ts";
 import { opinionMessages } from "../casting/opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
@@ -20,7 +19,6 @@ export type DisplayedOpinionStatus = {
 };
 
 type Props = {
-  readonly language: Language;
   readonly session: SessionSummary;
   readonly member: Voter;
   readonly opinionStatus: DisplayedOpinionStatus;
@@ -36,7 +34,8 @@ const noticeKinds: Readonly<Record<DisplayedOpinionStatus["status"], NoticeKind>
 };
 
 /** Renders a notice with a written opinion's status and the next step. */
-export const OpinionStatusNotice = ({ language, session, member, opinionStatus }: Props) => {
+export const OpinionStatusNotice = ({ session, member, opinionStatus }: Props) => {
+  const { language } = usePageContext();
   const { title, next } = statusText(
     opinionMessages[language].statuses,
     session,
@@ -76,7 +75,6 @@ const statusText = (
 };
 
 type OpinionStatusPageProps = Omit<Props, "language"> & {
-  readonly pageContext: PageContext;
   /** The scan and its URL. Set only for the opinion's readers. */
   readonly scan?: { readonly href: string; readonly scan: PinnedScan } | undefined;
 };
@@ -85,13 +83,14 @@ type OpinionStatusPageProps = Omit<Props, "language"> & {
  * Renders the page shown when a written opinion cannot be entered or changed, for example because
  * both readers agree or the session is closed.
  */
-export const OpinionStatusPage = ({ pageContext, scan, ...rest }: OpinionStatusPageProps) => {
-  const messages = opinionMessages[pageContext.language];
+export const OpinionStatusPage = ({ scan, ...rest }: OpinionStatusPageProps) => {
+  const { language } = usePageContext();
+  const messages = opinionMessages[language];
   const { session, member } = rest;
   return (
-    <Layout pageContext={pageContext} title={messages.of(member.name)}>
+    <Layout title={messages.of(member.name)}>
       <PageHead title={messages.of(member.name)} caption={session.title} />
-      <OpinionStatusNotice language={pageContext.language} {...rest} />
+      <OpinionStatusNotice {...rest} />
       {scan !== undefined && <ScanLinks {...scan} />}
       <p>
         <a href={routes.sessionOpinions(session.id)}>{messages.back}</a>

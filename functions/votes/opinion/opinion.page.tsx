@@ -7,9 +7,10 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { Beside } from "../../platform/components/documents/viewer.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { type BallotPaper, whyNotVotable } from "../casting/ballot.rules.ts";
 import { ballotMessages } from "../casting/ballot.messages.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
@@ -19,7 +20,6 @@ import type { ScanUploadStatus, ReadingDifference } from "./opinion.rules.ts";
 import { opinionMessages } from "../casting/opinion.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: SessionSummary;
   readonly member: Voter;
   readonly reader: OpinionReaderRole;
@@ -45,13 +45,13 @@ type Props = {
  * the scan beside the answers.
  */
 export const OpinionPage = (props: Props) => {
-  const { pageContext, session, member, reader, scan, upload, awaited, refresh, standing } = props;
+  const pageContext = usePageContext();
+  const { session, member, reader, scan, upload, awaited, refresh, standing } = props;
   const { language } = pageContext;
   const messages = opinionMessages[language];
   const problems = toFieldErrors(props);
   return (
     <Layout
-      pageContext={pageContext}
       title={messages.of(member.name)}
       width="board"
       script="upload"
@@ -69,18 +69,12 @@ export const OpinionPage = (props: Props) => {
         lead={messages.secrecy[reader]}
       />
       {standing && (
-        <OpinionStatusNotice
-          language={language}
-          session={session}
-          member={member}
-          opinionStatus={standing}
-        />
+        <OpinionStatusNotice session={session} member={member} opinionStatus={standing} />
       )}
       <Beside
         title={messages.answersTitle}
         documents={
           <OpinionScanSection
-            language={language}
             href={`${pagePathname(pageContext)}/scan`}
             scan={scan}
             addPage={props.addPage}
@@ -104,8 +98,9 @@ export const OpinionPage = (props: Props) => {
 };
 
 const toFieldErrors = (props: Props): FieldError[] => {
-  const { pageContext, paper, form, differences = [], scanReplaced = false } = props;
-  const messages = opinionMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { paper, form, differences = [], scanReplaced = false } = props;
+  const messages = opinionMessages[language];
   const candidateName = (id: string) =>
     paper.candidates.find(({ nominationId }) => nominationId === id)?.name ?? "";
   return [
@@ -124,8 +119,8 @@ const toFieldErrors = (props: Props): FieldError[] => {
 type OpinionAnswersProps = Props & { readonly scan: PinnedScan };
 
 /** Renders one question per nominee, with a note instead where the member is recused. */
-const OpinionAnswers = ({ pageContext, reader, paper, scan, form }: OpinionAnswersProps) => {
-  const { language } = pageContext;
+const OpinionAnswers = ({ reader, paper, scan, form }: OpinionAnswersProps) => {
+  const { language } = usePageContext();
   const messages = opinionMessages[language];
   const ballot = ballotMessages[language];
   return (

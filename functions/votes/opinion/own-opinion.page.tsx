@@ -6,7 +6,7 @@ import { untickedError } from "../../platform/components/forms/consent.tsx";
 import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import type { PageContext } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { ballotMessages } from "../casting/ballot.messages.ts";
 import { HiddenAnswers } from "../casting/hidden-answers.page.tsx";
 import { roundCandidates, withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
@@ -15,7 +15,6 @@ import { opinionMessages } from "../casting/opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly round: number;
   readonly ballotPath: string;
@@ -37,20 +36,21 @@ type Props = {
  * differently.
  */
 export const OwnOpinionPage = (props: Props) => {
-  const { pageContext, session, round, ballotPath, reading, open, counted } = props;
-  const { own } = opinionMessages[pageContext.language];
-  const { choices } = voteMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { session, round, ballotPath, reading, open, counted } = props;
+  const { own } = opinionMessages[language];
+  const { choices } = voteMessages[language];
   const withdrawn = withdrawnIds(session, round);
   const formatAnswer = (id: string) => {
-    if (withdrawn.has(id)) return ballotMessages[pageContext.language].withdrawn;
+    if (withdrawn.has(id)) return ballotMessages[language].withdrawn;
     const answer = reading.answers.find(({ nominationId }) => nominationId === id);
-    if (!answer) return ballotMessages[pageContext.language].recused;
+    if (!answer) return ballotMessages[language].recused;
     const choice = choices[answer.choice];
     return answer.choice === "return" ? `${choice}: ${answer.reason}` : choice;
   };
-  const errors = open && props.unticked ? [untickedError("step", pageContext.language)] : [];
+  const errors = open && props.unticked ? [untickedError("step", language)] : [];
   return (
-    <Layout pageContext={pageContext} title={own.title}>
+    <Layout title={own.title}>
       <ErrorSummary errors={errors} />
       <PageHead title={own.title} caption={session.title} lead={own.lead} />
       <SummaryList
@@ -77,13 +77,7 @@ export const OwnOpinionPage = (props: Props) => {
           <HiddenAnswers answers={reading.answers} />
           <input type="hidden" name="from" value="opinion" />
           <p>{own.choice}</p>
-          <CheckboxField
-            language={pageContext.language}
-            name="step"
-            value="cast"
-            label={own.checked}
-            errors={errors}
-          />
+          <CheckboxField name="step" value="cast" label={own.checked} errors={errors} />
           <div class="acts">
             <Button kind="agree">{own.confirm}</Button>
           </div>

@@ -41,22 +41,19 @@ export async function showOwnOpinion(
   if (pagePathname({ path }).endsWith("/scan"))
     return seeOther(await deps.files.createViewUrl(getRequestedScanPage(scan, query)));
   const loadName = async (id: string) => (await deps.registry.findPerson(id))?.name ?? id;
-  return htmlReply(
-    OwnOpinionPage({
-      pageContext,
-      session,
-      round,
-      ballotPath,
-      scanPath: routes.ballotOpinionScan(token),
-      scan,
-      reading: deps.opinionEncryptor.decrypt(entered.sealed, await loadScanBytes(deps, scan)),
-      enteredBy: await loadName(entered.by),
-      comparedBy: ready !== undefined && compared ? await loadName(compared.by) : undefined,
-      open: outcome === "open",
-      unticked: query.has("unticked"),
-      counted: outcome === "compared",
-    }),
-  );
+  return htmlReply(pageContext, OwnOpinionPage, {
+    session,
+    round,
+    ballotPath,
+    scanPath: routes.ballotOpinionScan(token),
+    scan,
+    reading: deps.opinionEncryptor.decrypt(entered.sealed, await loadScanBytes(deps, scan)),
+    enteredBy: await loadName(entered.by),
+    comparedBy: ready !== undefined && compared ? await loadName(compared.by) : undefined,
+    open: outcome === "open",
+    unticked: query.has("unticked"),
+    counted: outcome === "compared",
+  });
 }
 
 export const handler = page({

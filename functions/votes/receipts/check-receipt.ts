@@ -33,12 +33,12 @@ export async function checkReceipt(
   return serveForm(request, {
     form: receiptForm(pageContext.language),
     defaults: { session: named },
-    render: (form) => ReceiptFormPage({ pageContext, session, form }),
+    render: (form) => ReceiptFormPage({ session, form }),
     save: async (values, form) => {
       const result = await lookUpReceipt(deps, values.session, session, values.receipt);
       return session && result.status !== "unknown"
-        ? htmlReply(ReceiptStatusPage({ pageContext, session, result }))
-        : htmlReply(ReceiptFormPage({ pageContext, session, form, unknown: true }), 404);
+        ? htmlReply(pageContext, ReceiptStatusPage, { session, result })
+        : htmlReply(pageContext, ReceiptFormPage, { session, form, unknown: true }, 404);
     },
   });
 }

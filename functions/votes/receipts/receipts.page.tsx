@@ -46,7 +46,6 @@ export const receiptForm = (language: Language) => {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   /** The session named by the URL or the form, if it exists. */
   readonly session: SessionSummary | undefined;
   readonly form: StateOf<typeof receiptForm>;
@@ -57,11 +56,11 @@ type Props = {
 /**
  * Renders the receipt form. It uses POST to keep the receipt out of URLs, browser history and logs.
  */
-export const ReceiptFormPage = ({ pageContext, session, form, unknown }: Props) => {
-  const { language } = pageContext;
+export const ReceiptFormPage = ({ session, form, unknown }: Props) => {
+  const { language } = usePageContext();
   const messages = receiptMessages[language];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       {unknown === true && (
         <Notice kind="problem" title={messages.unknownTitle}>
@@ -91,7 +90,6 @@ export const ReceiptFormPage = ({ pageContext, session, form, unknown }: Props) 
 
 type KnownReceiptStatus = Exclude<ReceiptStatus, { readonly status: "unknown" }>;
 type ReceiptStatusPageProps = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly result: KnownReceiptStatus;
 };
@@ -100,12 +98,13 @@ type ReceiptStatusPageProps = {
  * Renders the status of a receipt's ballot and, after the announcement, how each of its votes was
  * counted.
  */
-export const ReceiptStatusPage = ({ pageContext, session, result }: ReceiptStatusPageProps) => {
+export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = receiptMessages[language];
   const { title, kind, body, next } = statusNotice(pageContext, session, result);
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead
         title={session.title}
         caption={
@@ -139,9 +138,9 @@ const CountedVotesTable = ({
 }: {
   readonly result: Extract<KnownReceiptStatus, { readonly status: "counted" }>;
 }) => {
-  const pageContext = usePageContext();
-  const messages = receiptMessages[pageContext.language];
-  const { choices } = voteMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = receiptMessages[language];
+  const { choices } = voteMessages[language];
   return (
     <DataTable
       caption={messages.votes}

@@ -36,11 +36,11 @@ export async function cancelSessionRoute(
   const { closed, cancel } = sessionActionMessages[pageContext.language];
   const definition = cancelSessionForm(pageContext.language);
   const parsed = definition.parse(form);
-  const props = { pageContext, session, form: method === "GET" ? definition.blank() : parsed };
+  const props = { session, form: method === "GET" ? definition.blank() : parsed };
   const successUrl = `${routes.session(session.id)}?said=cancel`;
   if (session.state === "cancelled" && method === "GET") return seeOther(successUrl);
   if (session.state !== "open" && session.state !== "cancelled") {
-    return htmlReply(SessionActionRefusedPage({ ...props, ...closed }), 409);
+    return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...closed }, 409);
   }
   const isVoter = roundVoters(withCurrentHolders(session), 1).some(
     ({ personId }) => personId === viewer.person.id,
@@ -50,15 +50,17 @@ export async function cancelSessionRoute(
   // its voters or a second time.
   const restriction = isVoter ? "voted" : session.cancelledBefore ? "again" : undefined;
   const showRefusal = (why: "voted" | "again") =>
-    htmlReply(SessionActionRefusedPage({ ...props, ...cancel.refused[why] }), 409);
+    htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...cancel.refused[why] }, 409);
   if (restriction && session.state === "open" && session.round === 1 && box && box.cast > 0)
     return showRefusal(restriction);
-  if (method === "GET" && session.round === 1) return htmlReply(CancelSessionPage(props));
+  if (method === "GET" && session.round === 1)
+    return htmlReply(pageContext, CancelSessionPage, props);
   const countedNotice = { title: cancel.counted, next: cancel.countedNext };
   if (method === "GET")
-    return htmlReply(SessionActionRefusedPage({ ...props, ...countedNotice }), 409);
+    return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...countedNotice }, 409);
 
-  if (!parsed.values && session.state === "open") return htmlReply(CancelSessionPage(props), 422);
+  if (!parsed.values && session.state === "open")
+    return htmlReply(pageContext, CancelSessionPage, props, 422);
   const outcome = await cancelSession(
     deps,
     session,
@@ -69,14 +71,14 @@ export async function cancelSessionRoute(
     case "cancelled":
       return seeOther(successUrl);
     case "counted":
-      return htmlReply(SessionActionRefusedPage({ ...props, ...countedNotice }), 409);
+      return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...countedNotice }, 409);
     case "voted":
     case "again":
       return showRefusal(outcome);
     case "not-begun":
-      return htmlReply(CancelSessionPage({ ...props, failure: "notBegun" }), 409);
+      return htmlReply(pageContext, CancelSessionPage, { ...props, failure: "notBegun" }, 409);
     case "changed":
-      return htmlReply(CancelSessionPage({ ...props, failure: "changed" }), 409);
+      return htmlReply(pageContext, CancelSessionPage, { ...props, failure: "changed" }, 409);
   }
 }
 

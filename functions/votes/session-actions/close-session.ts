@@ -36,12 +36,12 @@ export async function closeSessionRoute(
   const session = await loadManagedSession(deps, viewer, params["id"]);
   const { closed, close } = sessionActionMessages[pageContext.language];
   const showRefusal = (title: string, next: string) =>
-    htmlReply(SessionActionRefusedPage({ pageContext, session, title, next }), 409);
+    htmlReply(pageContext, SessionActionRefusedPage, { session, title, next }, 409);
   if (session.state !== "open") return showRefusal(closed.title, closed.next);
   if (method === "GET") {
     const { voters, canCloseEarly } = await loadPendingBallots(deps, session);
     return canCloseEarly
-      ? htmlReply(CloseSessionPage({ pageContext, session, missing: voters.length }))
+      ? htmlReply(pageContext, CloseSessionPage, { session, missing: voters.length })
       : showRefusal(close.no, close.noNext);
   }
   switch (await closeEarly(deps, session, viewer.person.id)) {

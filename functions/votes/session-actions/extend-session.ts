@@ -42,16 +42,14 @@ export async function extendSessionRoute(
   const { closesAt: from } = session;
   const showRefusal = () =>
     htmlReply(
-      SessionActionRefusedPage({
-        pageContext,
-        session,
-        ...sessionActionMessages[pageContext.language].closed,
-      }),
+      pageContext,
+      SessionActionRefusedPage,
+      { session, ...sessionActionMessages[pageContext.language].closed },
       409,
     );
   if (session.state !== "open") return showRefusal();
   const shownClosesAt = Instant.safeParse(request.form.get("from")).data ?? from;
-  const props = { pageContext, session, from };
+  const props = { session, from };
   const date = toLocalDate(nextWorkingTime(addSeconds(from, defaultExtensionDays * 86_400)));
   return serveForm(request, {
     form: extendSessionForm(pageContext.language, shownClosesAt, session.opensAt),
@@ -64,7 +62,7 @@ export async function extendSessionRoute(
         case "extended":
           return `${routes.session(session.id)}?said=extend`;
         case "changed":
-          return htmlReply(ExtendSessionPage({ ...props, form, changed: true }), 409);
+          return htmlReply(pageContext, ExtendSessionPage, { ...props, form, changed: true }, 409);
         case "counted":
           return showRefusal();
       }

@@ -57,17 +57,17 @@ export async function remindVotersRoute(
   const session = await loadManagedSession(deps, viewer, params["id"]);
   const showRefusal = () =>
     htmlReply(
-      SessionActionRefusedPage({
-        pageContext,
-        session,
-        ...sessionActionMessages[pageContext.language].closed,
-      }),
+      pageContext,
+      SessionActionRefusedPage,
+      { session, ...sessionActionMessages[pageContext.language].closed },
       409,
     );
   if (session.state !== "open") return showRefusal();
   const showForm = async (changed: boolean, status?: number) =>
     htmlReply(
-      RemindVotersPage({ pageContext, session, changed, ...(await planReminder(deps, session)) }),
+      pageContext,
+      RemindVotersPage,
+      { session, changed, ...(await planReminder(deps, session)) },
       status,
     );
   if (method === "GET") return showForm(false);

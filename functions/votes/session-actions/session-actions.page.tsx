@@ -7,15 +7,15 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { sessionActionMessages } from "../schedule/session-actions.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly form: FormState;
   /** Why the cancellation failed although the reason was valid. */
@@ -23,7 +23,8 @@ type Props = {
 };
 
 /** Renders the form for cancelling a session, with a required reason. */
-export const CancelSessionPage = ({ pageContext, session, form, failure }: Props) => {
+export const CancelSessionPage = ({ session, form, failure }: Props) => {
+  const pageContext = usePageContext();
   const messages = sessionActionMessages[pageContext.language];
   const { cancel } = messages;
   const notice = {
@@ -31,13 +32,7 @@ export const CancelSessionPage = ({ pageContext, session, form, failure }: Props
     notBegun: { title: cancel.notBegun, next: cancel.notBegunNext },
   };
   return (
-    <SessionActionPage
-      pageContext={pageContext}
-      session={session}
-      title={cancel.title}
-      lead={cancel.lead}
-      form={form}
-    >
+    <SessionActionPage session={session} title={cancel.title} lead={cancel.lead} form={form}>
       {failure !== undefined && (
         <Notice kind="warning" title={notice[failure].title}>
           <p>{notice[failure].next}</p>
@@ -56,21 +51,16 @@ export const CancelSessionPage = ({ pageContext, session, form, failure }: Props
 };
 
 type CloseSessionPageProps = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly missing: number;
 };
 
-export const CloseSessionPage = ({ pageContext, session, missing }: CloseSessionPageProps) => {
+export const CloseSessionPage = ({ session, missing }: CloseSessionPageProps) => {
+  const pageContext = usePageContext();
   const messages = sessionActionMessages[pageContext.language];
   const { close } = messages;
   return (
-    <SessionActionPage
-      pageContext={pageContext}
-      session={session}
-      title={close.title}
-      lead={close.lead(missing)}
-    >
+    <SessionActionPage session={session} title={close.title} lead={close.lead(missing)}>
       <ConfirmStep
         action={pagePathname(pageContext)}
         submitLabel={close.act}
@@ -83,7 +73,6 @@ export const CloseSessionPage = ({ pageContext, session, missing }: CloseSession
 };
 
 type ExtendSessionPageProps = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly form: FormState;
   /** The current closing time, submitted with the form to detect concurrent changes. */
@@ -92,13 +81,13 @@ type ExtendSessionPageProps = {
 };
 
 export const ExtendSessionPage = (props: ExtendSessionPageProps) => {
-  const { pageContext, session, form, from, changed = false } = props;
+  const pageContext = usePageContext();
+  const { session, form, from, changed = false } = props;
   const { language } = pageContext;
   const messages = sessionActionMessages[language];
   const { extend } = messages;
   return (
     <SessionActionPage
-      pageContext={pageContext}
       session={session}
       title={extend.title}
       lead={extend.lead(formatDateTime(from, language))}
@@ -129,25 +118,19 @@ export type ReminderOffer = {
 };
 
 type RemindVotersPageProps = ReminderOffer & {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly changed: boolean;
 };
 
 /** Renders the confirmation page for reminding the members, or says why no reminder can be sent. */
-export const RemindVotersPage = ({
-  pageContext,
-  session,
-  changed,
-  sentCount,
-  sends,
-}: RemindVotersPageProps) => {
+export const RemindVotersPage = ({ session, changed, sentCount, sends }: RemindVotersPageProps) => {
+  const pageContext = usePageContext();
   const messages = sessionActionMessages[pageContext.language];
   const { remind } = messages;
   const action = sends === "reminders" ? remind : messages.invite;
   const back = routes.session(session.id);
   return (
-    <SessionActionPage pageContext={pageContext} session={session} title={remind.title}>
+    <SessionActionPage session={session} title={remind.title}>
       {changed && (
         <Notice kind="warning" title={messages.changed.title}>
           <p>{messages.changed.next}</p>
@@ -183,7 +166,6 @@ export const RemindVotersPage = ({
 };
 
 type SessionActionPageProps = {
-  readonly pageContext: PageContext;
   readonly session: Pick<Session, "id" | "title">;
   readonly title: string;
   readonly lead?: string;
@@ -191,22 +173,15 @@ type SessionActionPageProps = {
   readonly children?: Child;
 };
 
-const SessionActionPage = ({
-  pageContext,
-  session,
-  title,
-  lead,
-  form,
-  children,
-}: SessionActionPageProps) => (
-  <Layout pageContext={pageContext} title={title}>
+const SessionActionPage = ({ session, title, lead, form, children }: SessionActionPageProps) => (
+  <Layout title={title}>
     {form && <FormProblems form={form} />}
     <PageHead title={title} caption={session.title} lead={lead} />
     {children}
   </Layout>
 );
 
-type SessionActionRefusedPageProps = Pick<SessionActionPageProps, "pageContext" | "session"> & {
+type SessionActionRefusedPageProps = Pick<SessionActionPageProps, "session"> & {
   readonly title: string;
   readonly next: string;
   /** The submission that was refused. */
@@ -215,20 +190,22 @@ type SessionActionRefusedPageProps = Pick<SessionActionPageProps, "pageContext" 
 
 /** Renders the page that explains why an action on a session was refused, with a link back. */
 export const SessionActionRefusedPage = ({
-  pageContext,
   session,
   title,
   next,
   form,
-}: SessionActionRefusedPageProps) => (
-  <Layout pageContext={pageContext} title={title}>
-    <PageHead title={session.title} />
-    <Notice kind="warning" title={title}>
-      <p>{next}</p>
-    </Notice>
-    {form && <UnsavedInput form={form} />}
-    <ButtonLink href={routes.session(session.id)} kind="secondary">
-      {sessionActionMessages[pageContext.language].back}
-    </ButtonLink>
-  </Layout>
-);
+}: SessionActionRefusedPageProps) => {
+  const { language } = usePageContext();
+  return (
+    <Layout title={title}>
+      <PageHead title={session.title} />
+      <Notice kind="warning" title={title}>
+        <p>{next}</p>
+      </Notice>
+      {form && <UnsavedInput form={form} />}
+      <ButtonLink href={routes.session(session.id)} kind="secondary">
+        {sessionActionMessages[language].back}
+      </ButtonLink>
+    </Layout>
+  );
+};

@@ -56,21 +56,16 @@ export async function listSessions(
     .filter(({ id, round }) =>
       ownLinks.some(({ subjectId, occasion }) => subjectId === id && occasion === round),
     );
-  return htmlReply(
-    SessionsPage({
-      pageContext,
-      seasons: seasons.filter((entry) => entry.sessions.length > 0 || entry.openable.length > 0),
-      now,
-      ownVotes,
-      silentVotes: silentVotes.filter(({ sessionId }) =>
-        items.some(({ sessions }) => sessions.some(({ id }) => id === sessionId)),
-      ),
-      ledClusters: clusters.filter(({ leader }) =>
-        findViewerSeat(viewer, ["cluster-voter"], leader),
-      ),
-      earlierUrl: next && `${routes.sessions()}?after=${next}`,
-    }),
-  );
+  return htmlReply(pageContext, SessionsPage, {
+    seasons: seasons.filter((entry) => entry.sessions.length > 0 || entry.openable.length > 0),
+    now,
+    ownVotes,
+    silentVotes: silentVotes.filter(({ sessionId }) =>
+      items.some(({ sessions }) => sessions.some(({ id }) => id === sessionId)),
+    ),
+    ledClusters: clusters.filter(({ leader }) => findViewerSeat(viewer, ["cluster-voter"], leader)),
+    earlierUrl: next && `${routes.sessions()}?after=${next}`,
+  });
 }
 
 export const handler = page({

@@ -16,8 +16,8 @@ type Props = {
 
 /** Offers a member of an open session a new ballot link, whether or not they have voted. */
 export const OwnBallot = ({ session, isSent }: Props) => {
-  const pageContext = usePageContext();
-  const person = pageContext.viewer?.person;
+  const { viewer } = usePageContext();
+  const person = viewer?.person;
   const voters = roundVoters(withCurrentHolders(session), session.round);
   if (!person || !voters.some(({ personId }) => personId === person.id)) return null;
   const sentTo = isSent ? person.email : undefined;
@@ -34,8 +34,8 @@ type FormProps = {
 
 /** Opens the viewer's ballot, or emails them a new link to it. */
 export const OwnBallotForm = ({ sessionId, title, sentTo }: FormProps) => {
-  const pageContext = usePageContext();
-  const messages = ownBallotMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = ownBallotMessages[language];
   const id = `own-ballot-${sessionId}`;
   return (
     <section aria-labelledby={id}>

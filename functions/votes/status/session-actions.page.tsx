@@ -27,8 +27,8 @@ type SessionAbsenceProps = {
  * voted.
  */
 export const SessionAbsence = ({ session, mandates, mayRead }: SessionAbsenceProps) => {
-  const pageContext = usePageContext();
-  const messages = sessionMessages[pageContext.language].absence;
+  const { language } = usePageContext();
+  const messages = sessionMessages[language].absence;
   const lastResult = session.results.at(-1);
   const { electorate } = lastResult ? withCountedElectorate(session, lastResult) : session;
   const memberName = (id: string) => electorate.find(({ personId }) => personId === id)?.name ?? id;
@@ -67,8 +67,8 @@ export const SessionActions = ({
   canCloseEarly,
   isBeforeOpening,
 }: SessionActionsProps) => {
-  const pageContext = usePageContext();
-  const messages = sessionActionMessages[pageContext.language];
+  const { language } = usePageContext();
+  const messages = sessionActionMessages[language];
   const actions = [
     ...(canCloseEarly ? (["close"] as const) : isBeforeOpening ? [] : (["remind"] as const)),
     "extend" as const,

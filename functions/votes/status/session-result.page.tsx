@@ -1,4 +1,3 @@
-import type { Language } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -16,14 +15,16 @@ import { sessionMessages } from "../session/sessions.messages.ts";
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { summaryCardMessages } from "../../nominations/evidence/summary-card.messages.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 
-type Props = { readonly language: Language; readonly session: Session };
+type Props = { readonly session: Session };
 
 /**
  * Renders an announced session's result: the counts, the explanation of each outcome and the
  * published votes.
  */
-export const SessionResultSection = ({ language, session }: Props) => {
+export const SessionResultSection = ({ session }: Props) => {
+  const { language } = usePageContext();
   const messages = sessionMessages[language].show;
   const results = finalResults(session);
   const awards = [...new Set(results.map(({ award }) => award))];
@@ -65,7 +66,6 @@ export const SessionResultSection = ({ language, session }: Props) => {
       )}
       {awards.map((award) => (
         <ResultTable
-          language={language}
           session={session}
           caption={messages.resultsOf(awardTitle(award, language))}
           results={results.filter((result) => result.award === award)}
@@ -96,7 +96,8 @@ type TableProps = Props & {
   readonly results: readonly PublishedResult[];
 };
 
-const ResultTable = ({ language, session, caption, results }: TableProps) => {
+const ResultTable = ({ session, caption, results }: TableProps) => {
+  const { language } = usePageContext();
   const messages = sessionMessages[language].show;
   const { columns } = messages;
   const hasRanks = results.some(({ rank }) => rank !== undefined);
@@ -144,7 +145,8 @@ const ResultTable = ({ language, session, caption, results }: TableProps) => {
 };
 
 /** The chosen nominees, which lead an announced session's page. */
-export const WinnersCard = ({ language, session }: Props) => {
+export const WinnersCard = ({ session }: Props) => {
+  const { language } = usePageContext();
   const winners = finalResults(session).filter(({ outcome }) => outcome === "chosen");
   if (winners.length === 0) return null;
   return (

@@ -6,8 +6,8 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { summarizeOpinions, type OpinionSummary } from "../casting/opinion-summary.rules.ts";
 import { opinionMessages } from "../casting/opinion.messages.ts";
@@ -38,7 +38,6 @@ import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { CancelledNotice } from "./cancelled-notice.page.tsx";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly seasonName: string;
   readonly openedBy: string;
@@ -73,8 +72,8 @@ export type SessionAction = "extend" | "remind" | "invite" | "close" | "cancel" 
 
 /** Renders a session: its turnout while it is open, and the full result once it is announced. */
 export const SessionPage = (props: Props) => {
+  const { language } = usePageContext();
   const {
-    pageContext,
     session,
     seasonName,
     openedBy,
@@ -87,7 +86,6 @@ export const SessionPage = (props: Props) => {
     readsOpinions = false,
     names = new Map(),
   } = props;
-  const { language } = pageContext;
   const opinionSummary = summarizeOpinions(opinions, names, language);
   const messages = sessionMessages[language];
   const { show } = messages;
@@ -95,12 +93,12 @@ export const SessionPage = (props: Props) => {
   const ended = hasVotingEnded(props);
   const withdrawn = withdrawnIds(session);
   return (
-    <Layout pageContext={pageContext} title={session.title} width="board">
+    <Layout title={session.title} width="board">
       <PageHead title={session.title} caption={session.bodyName} />
       {confirmedAction !== undefined && (
         <Notice kind="done" title={sessionActionMessages[language][confirmedAction].success} />
       )}
-      {session.state === "announced" && <WinnersCard language={language} session={session} />}
+      {session.state === "announced" && <WinnersCard session={session} />}
       <StateNotice {...props} />
       {session.state === "open" && !ended && (
         <OwnBallot session={session} isSent={props.isLinkSent === true} />
@@ -160,7 +158,7 @@ export const SessionPage = (props: Props) => {
         />
       )}
       {session.state === "announced" ? (
-        <SessionResultSection language={language} session={session} />
+        <SessionResultSection session={session} />
       ) : (
         <DataTable
           caption={show.list}
@@ -189,15 +187,16 @@ const hasVotingEnded = ({ session: { state, closedEarly, round }, box }: Props):
     (box !== undefined && box.members > 0 && box.cast >= box.members));
 
 const StateNotice = (props: Props) => {
-  const { pageContext, session, names, displayState } = props;
-  const { show, states } = sessionMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { session, names, displayState } = props;
+  const { show, states } = sessionMessages[language];
   const describeTie =
-    session.allianceId === undefined ? show.tied : blocVoteMessages[pageContext.language].tie.asked;
+    session.allianceId === undefined ? show.tied : blocVoteMessages[language].tie.asked;
   switch (displayState) {
     case "called":
       return (
         <Notice kind="info" title={states.called}>
-          <p>{show.opensLater(formatDateTime(session.opensAt, pageContext.language))}</p>
+          <p>{show.opensLater(formatDateTime(session.opensAt, language))}</p>
         </Notice>
       );
     case "open":
@@ -216,7 +215,7 @@ const StateNotice = (props: Props) => {
       );
     case "tied":
       return (
-        <Notice kind="info" title={labelSessionState(session, "tied", pageContext.language)}>
+        <Notice kind="info" title={labelSessionState(session, "tied", language)}>
           <p>
             {describeTie(
               findFinalTie(session)
@@ -230,7 +229,7 @@ const StateNotice = (props: Props) => {
     case "counted":
       return <Notice kind="info" title={show.counting} />;
     case "cancelled":
-      return <CancelledNotice pageContext={pageContext} session={session} names={names} />;
+      return <CancelledNotice session={session} names={names} />;
     case "announced":
       return null;
   }

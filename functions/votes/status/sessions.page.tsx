@@ -5,8 +5,8 @@ import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import {
   sessionDisplayState,
   type SessionDisplayState,
@@ -30,7 +30,6 @@ export type SeasonSessions = {
 };
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly seasons: readonly SeasonSessions[];
   readonly now: Instant;
   /** The open sessions in which the viewer has a ballot. */
@@ -54,7 +53,6 @@ export const sessionStateShapes: Readonly<Record<SessionDisplayState, IconName>>
 
 /** Renders the sessions that the viewer may see, by season, with links to open new ones. */
 export const SessionsPage = ({
-  pageContext,
   seasons,
   now,
   ledClusters,
@@ -62,11 +60,12 @@ export const SessionsPage = ({
   ownVotes = [],
   silentVotes = [],
 }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = sessionMessages[language];
   const isOnlyPage = earlierUrl === undefined && !pageContext.path.includes("after=");
   return (
-    <Layout pageContext={pageContext} title={messages.title} width="board">
+    <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
       <SilentVoteNotices votes={silentVotes} />
       {ownVotes.map((session) => (

@@ -41,26 +41,23 @@ export async function showSession(
     mayRun ? deps.mailRecords.listBySubject(session.id) : [],
   ]);
   const names = await loadSessionActorNames(deps, session, opinions);
-  return htmlReply(
-    SessionPage({
-      pageContext,
-      session,
-      seasonName: season.name,
-      box,
-      names,
-      openedBy: names.get(session.openedBy) ?? session.openedBy,
-      management,
-      mayManage: mayRun,
-      unreached: mayRun ? listUnreachedNames(session, mails, deps.clock.now()) : [],
-      silence: findSilence(session, box, deps.clock.now()),
-      isLinkSent: query.get("said") === "link",
-      confirmedAction: parseConfirmedAction(query),
-      displayState: sessionDisplayState(session, deps.clock.now()),
-      mandates,
-      opinions,
-      readsOpinions: getOpinionReaderRole(viewer, session, clusters) !== undefined,
-    }),
-  );
+  return htmlReply(pageContext, SessionPage, {
+    session,
+    seasonName: season.name,
+    box,
+    names,
+    openedBy: names.get(session.openedBy) ?? session.openedBy,
+    management,
+    mayManage: mayRun,
+    unreached: mayRun ? listUnreachedNames(session, mails, deps.clock.now()) : [],
+    silence: findSilence(session, box, deps.clock.now()),
+    isLinkSent: query.get("said") === "link",
+    confirmedAction: parseConfirmedAction(query),
+    displayState: sessionDisplayState(session, deps.clock.now()),
+    mandates,
+    opinions,
+    readsOpinions: getOpinionReaderRole(viewer, session, clusters) !== undefined,
+  });
 }
 
 /**

@@ -16,8 +16,8 @@ type Props = {
  * organiser can do about it.
  */
 export const UndeliveredMailNotice = ({ session: { id, state }, names = [] }: Props) => {
-  const pageContext = usePageContext();
-  const { unreached } = sessionMessages[pageContext.language].show;
+  const { language, viewer } = usePageContext();
+  const { unreached } = sessionMessages[language].show;
   if (names.length === 0) return null;
   const advice = state === "open" || state === "tied" ? unreached[state] : unreached.over;
   return (
@@ -27,7 +27,7 @@ export const UndeliveredMailNotice = ({ session: { id, state }, names = [] }: Pr
         {state === "open" && (
           <ButtonLink href={routes.sessionRemind(id)}>{unreached.again}</ButtonLink>
         )}
-        {findDeskSeat(pageContext.viewer) && <a href={routes.registry()}>{unreached.registry}</a>}
+        {findDeskSeat(viewer) && <a href={routes.registry()}>{unreached.registry}</a>}
       </div>
     </Notice>
   );

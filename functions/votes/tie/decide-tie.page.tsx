@@ -6,17 +6,17 @@ import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import type { TieBreakOptions } from "./chair.rules.ts";
 import { publishedResults } from "../results/secrecy.rules.ts";
 import { chairMessages } from "./chair.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   readonly options: TieBreakOptions;
   readonly form: FormState;
@@ -26,12 +26,13 @@ type Props = {
  * Renders the form on which the chair chooses which tied nominees get the remaining places, and
  * gives a reason.
  */
-export const DecideTiePage = ({ pageContext, session, options, form }: Props) => {
+export const DecideTiePage = ({ session, options, form }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = chairMessages[language];
   const due = session.chairWait?.due;
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead
         title={messages.title}
@@ -43,7 +44,7 @@ export const DecideTiePage = ({ pageContext, session, options, form }: Props) =>
         }
       />
       {due !== undefined && <p>{messages.deadline(formatDateTime(due, language))}</p>}
-      <RoundCountsTable pageContext={pageContext} session={session} options={options} />
+      <RoundCountsTable session={session} options={options} />
       <ConfirmStep action={pagePathname(pageContext)} submitLabel={messages.act}>
         <FormFields form={form} />
         <p>{messages.consequence}</p>
@@ -55,12 +56,9 @@ export const DecideTiePage = ({ pageContext, session, options, form }: Props) =>
 const countFields = ["agree", "disagree", "returned", "abstain", "absent"] as const;
 
 /** Renders one row per tied nominee, with the counts of every round side by side. */
-const RoundCountsTable = ({
-  pageContext,
-  session,
-  options,
-}: Pick<Props, "pageContext" | "session" | "options">) => {
-  const { rounds, columns } = chairMessages[pageContext.language];
+const RoundCountsTable = ({ session, options }: Pick<Props, "session" | "options">) => {
+  const { language } = usePageContext();
+  const { rounds, columns } = chairMessages[language];
   const candidates = session.candidates.filter(({ nominationId }) =>
     options.offered.includes(nominationId),
   );
@@ -110,24 +108,20 @@ const RoundCountsTable = ({
 };
 
 type TieDecidedPageProps = {
-  readonly pageContext: PageContext;
   readonly session: Session;
   /** The user submitted the form, but it changed nothing. */
   readonly isRepeatSubmission: boolean;
 };
 
 /** Renders the chair's decision on a tie, or a notice that a decision is no longer needed. */
-export const TieDecidedPage = ({
-  pageContext,
-  session,
-  isRepeatSubmission,
-}: TieDecidedPageProps) => {
+export const TieDecidedPage = ({ session, isRepeatSubmission }: TieDecidedPageProps) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = chairMessages[language];
   const { chairDecision: decision } = session;
   if (!decision) {
     return (
-      <Layout pageContext={pageContext} title={messages.overTitle}>
+      <Layout title={messages.overTitle}>
         <PageHead title={session.title} caption={session.bodyName} />
         <Notice kind="warning" title={messages.overTitle}>
           <p>{messages.over}</p>
@@ -146,7 +140,7 @@ export const TieDecidedPage = ({
   const title =
     session.allianceId === undefined ? messages.doneTitle : blocVoteMessages[language].tie.recorded;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead title={session.title} caption={session.bodyName} />
       <Notice kind={isRepeatSubmission ? "info" : "done"} title={title}>
         <p>{messages.done(decision.name, formatDateTime(decision.at, language))}</p>

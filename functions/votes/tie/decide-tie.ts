@@ -51,19 +51,23 @@ export async function decideTie(
   const resolution = session.chairDecision ?? session.chairWait?.lapsed;
   if (session.state !== "tied" || resolution !== undefined) {
     return htmlReply(
-      TieDecidedPage({ pageContext, session, isRepeatSubmission: isPost }),
+      pageContext,
+      TieDecidedPage,
+      { session, isRepeatSubmission: isPost },
       isPost ? 409 : 200,
     );
   }
   const options = await loadTieBreakOptions(deps, session);
-  const render = (form: FormState) => DecideTiePage({ pageContext, session, options, form });
+  const render = (form: FormState) => DecideTiePage({ session, options, form });
   const save = async (choice: Pick<ChairDecision, "chosen" | "reason" | "runnersUp">) => {
     const name = (await deps.registry.findPerson(personId))?.name ?? personId;
     const result = await settleTie(deps, session.id, { by: personId, name, ...choice });
     return result.outcome === "settled"
       ? pagePathname(pageContext)
       : htmlReply(
-          TieDecidedPage({ pageContext, session: result.session, isRepeatSubmission: true }),
+          pageContext,
+          TieDecidedPage,
+          { session: result.session, isRepeatSubmission: true },
           409,
         );
   };

@@ -4,7 +4,8 @@ import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { PageContext, Viewer } from "../../platform/pure/page-context.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { TaskListItem } from "./task-row.page.tsx";
 import { rowMessages } from "../kinds.messages.ts";
@@ -26,7 +27,6 @@ export type HomeView = {
 };
 
 type Props = HomeView & {
-  readonly pageContext: PageContext;
   /** The path of the emailed link that opened the page. Empty for a signed-in person. */
   readonly linkPath?: string;
   readonly notice?: Child;
@@ -35,13 +35,13 @@ type Props = HomeView & {
 
 /** Renders what waits for a person, most urgent first, then what they sent and where it is. */
 export const TasksPage = (props: Props) => {
-  const { pageContext, viewer, rows, sent, now, said, linkPath = "" } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { viewer, rows, sent, now, said, linkPath = "" } = props;
   const messages = taskMessages[language];
   const title = rowMessages[language].count(rows.length);
   const standsInUntil = viewer.seats.find(({ isStandIn }) => isStandIn)?.until;
   return (
-    <Layout pageContext={pageContext} title={title} width="board">
+    <Layout title={title} width="board">
       {props.notice}
       {said !== undefined && (
         <Notice kind={said === "sent" ? "done" : "warning"} title={messages.said[said]} />
@@ -58,7 +58,6 @@ export const TasksPage = (props: Props) => {
         <ol class="home-tasks">
           {rows.map((task, index) => (
             <TaskListItem
-              pageContext={pageContext}
               task={task}
               now={now}
               kind={index === 0 ? "primary" : "secondary"}
@@ -104,8 +103,9 @@ function fullListPath(viewer: Viewer, linkPath: string): string {
     : `${linkPath}${routes.submissions()}`;
 }
 
-const FurtherLinks = ({ pageContext, viewer, linkPath = "" }: Props) => {
-  const messages = taskMessages[pageContext.language];
+const FurtherLinks = ({ viewer, linkPath = "" }: Props) => {
+  const { language } = usePageContext();
+  const messages = taskMessages[language];
   const isOfficer = findViewerSeat(viewer, ["officer"]) !== undefined;
   const isReviewer = findViewerSeat(viewer, ["reviewer"]) !== undefined;
   const links: readonly (readonly [isShown: boolean, href: string, label: string])[] = [

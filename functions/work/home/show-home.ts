@@ -19,8 +19,8 @@ export async function showHome(
   const { viewer, language } = pageContext;
   const view = viewer && (await loadHome(deps, viewer, language, query));
   if (view && view.viewer.seats.length + view.rows.length > 0)
-    return htmlReply(TasksPage({ pageContext, ...view }));
-  return withBrowserCookie(request, deps.random, await htmlReply(HomePage({ pageContext })));
+    return htmlReply(pageContext, TasksPage, { ...view });
+  return withBrowserCookie(request, deps.random, await htmlReply(pageContext, HomePage, {}));
 }
 
 export const handler = page({

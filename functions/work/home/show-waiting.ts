@@ -58,18 +58,14 @@ export async function showPendingReviews(
     );
   if (next !== undefined) return seeOther(`${pagePathname(pageContext)}/${next}`);
   const previousPath = query.get("after") ?? "";
-  return htmlReply(
-    PendingReviewsPage({
-      pageContext,
-      reviews,
-      more,
-      view,
-      done:
-        parseReviewPath(...previousPath.split("/")) &&
-        `${pagePathname(pageContext)}/${previousPath}`,
-      acceptsAnswer: reviews.some(({ nomination }) => buildReviewPath(nomination) === reviewPath),
-    }),
-  );
+  return htmlReply(pageContext, PendingReviewsPage, {
+    reviews,
+    more,
+    view,
+    done:
+      parseReviewPath(...previousPath.split("/")) && `${pagePathname(pageContext)}/${previousPath}`,
+    acceptsAnswer: reviews.some(({ nomination }) => buildReviewPath(nomination) === reviewPath),
+  });
 }
 
 /**

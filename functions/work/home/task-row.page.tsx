@@ -1,4 +1,4 @@
-import type { Instant, Language } from "../../../schemas/primitives.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import {
   formatDateTime,
   formatLongDate,
@@ -9,8 +9,8 @@ import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { Button, type ButtonKind, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { pendingReviewMessages } from "../../nominations/waiting/waiting.messages.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { workLabels } from "../kinds.messages.ts";
@@ -19,7 +19,6 @@ import type { TaskRow } from "../task.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly task: TaskRow;
   readonly now: Instant;
   readonly kind: ButtonKind;
@@ -31,8 +30,8 @@ type Props = {
 
 /** Renders one task: the act, until when, and one button. */
 export const TaskListItem = (props: Props) => {
-  const { pageContext, task, now } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { task, now } = props;
   const messages = taskMessages[language];
   const notes = [
     rowSubjects(task, language),
@@ -47,7 +46,7 @@ export const TaskListItem = (props: Props) => {
         {notes.length > 0 && <p>{notes.join(" ")}</p>}
       </div>
       <div>
-        <Deadline task={task} now={now} language={language} />
+        <Deadline task={task} now={now} />
       </div>
       <div>
         <TaskButton {...props} />
@@ -59,8 +58,9 @@ export const TaskListItem = (props: Props) => {
 /** A deadline further away needs no countdown. */
 const countdownDays = 10;
 
-const Deadline = (props: Pick<Props, "now" | "task"> & { readonly language: Language }) => {
-  const { task, now, language } = props;
+const Deadline = (props: Pick<Props, "now" | "task">) => {
+  const { language } = usePageContext();
+  const { task, now } = props;
   const { kind, deadline, stalledSince, isOptional } = task;
   const due = deadline?.due;
   const messages = taskMessages[language];
@@ -96,8 +96,8 @@ const Deadline = (props: Pick<Props, "now" | "task"> & { readonly language: Lang
 };
 
 /** A reviewer's link must not yield a link of another purpose, so behind it the button sends an email. */
-const TaskButton = ({ pageContext, task, kind, linkPath, email }: Props) => {
-  const { language } = pageContext;
+const TaskButton = ({ task, kind, linkPath, email }: Props) => {
+  const { language } = usePageContext();
   const messages = taskMessages[language];
   const [, , label] = workLabels[language][task.kind];
   const opens =

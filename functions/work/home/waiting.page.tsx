@@ -3,9 +3,10 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { AnswerRecordedNotice } from "../../nominations/dossier-view/dossier-parts.page.tsx";
 import {
   pendingDueDate,
@@ -22,7 +23,6 @@ import { type HomeView, TasksPage } from "./home.page.tsx";
 import { taskMessages } from "./home.messages.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly reviews: readonly PendingStage[];
   /** Whether there are more reviews beyond those listed. */
   readonly more: boolean;
@@ -37,7 +37,8 @@ type Props = {
 
 /** Renders the home page behind a reviewer's link, whose buttons open reviews without an email. */
 export const PendingReviewsPage = (props: Props) => {
-  const { pageContext, reviews, more, view, done } = props;
+  const pageContext = usePageContext();
+  const { reviews, more, view, done } = props;
   const { language } = pageContext;
   const messages = pendingReviewMessages[language];
   const linkPath = pagePathname(pageContext);
@@ -53,7 +54,6 @@ export const PendingReviewsPage = (props: Props) => {
   return (
     <TasksPage
       {...view}
-      pageContext={pageContext}
       rows={tasks}
       linkPath={linkPath}
       notice={<AnswerRecordedNotice done={done} />}
@@ -87,7 +87,8 @@ const taskStates: Readonly<Record<Urgency, Task["state"]>> = {
   open: "missing",
 };
 
-const toTask = (row: PendingRow, { pageContext, view: { now } }: Props): Task => {
+const toTask = (row: PendingRow, { view: { now } }: Props): Task => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = pendingReviewMessages[language];
   const { nomination } = row.first;

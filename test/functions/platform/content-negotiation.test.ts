@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { page } from "../../../functions/platform/page.ts";
 import { Forbidden, NotFound } from "../../../functions/platform/pure/errors.ts";
-import { htmlReply } from "../../../functions/platform/reply.ts";
+import type { Reply } from "../../../functions/platform/reply.ts";
 import { lambdaContext, anHttpEvent } from "./an-http-event.ts";
+import { anHtmlReply } from "../../support/a-request.ts";
 
 beforeAll(() => {
   vi.stubEnv("PUBLIC_URL", "http://localhost:3000");
@@ -14,13 +15,12 @@ afterAll(() => {
   vi.restoreAllMocks();
 });
 
-const respondWith = (status: number) => () => htmlReply("<p>Trang</p>", status);
+const respondWith = (status: number) => () => anHtmlReply("<p>Trang</p>", status);
 const failWith = (error: Error) => () => Promise.reject(error);
 const link = { pathParameters: { link: "A".repeat(43) } };
 const asForm = { headers: { "content-type": "application/x-www-form-urlencoded" }, body: "a=1" };
 
-const publicPage = (run: () => ReturnType<typeof htmlReply>) =>
-  page({ name: "test", for: "everyone", run });
+const publicPage = (run: () => Promise<Reply>) => page({ name: "test", for: "everyone", run });
 const linkPage = page({ name: "test", for: "link", run: respondWith(200) });
 const signedInPage = page({ name: "test", for: "anyone-signed-in", run: respondWith(200) });
 

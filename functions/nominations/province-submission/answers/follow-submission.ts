@@ -47,8 +47,8 @@ export async function followSubmission(
       uploadStatus: getUploadStatus(query, files),
       uploadForm: await deps.files.createUploadForm(id, submissionSlots.answer, returnTo),
     };
-    const props = { pageContext, submission, files, answers, parts, answering };
-    return htmlReply(SettledSubmissionPage(props), status);
+    const props = { submission, files, answers, parts, answering };
+    return htmlReply(pageContext, SettledSubmissionPage, props, status);
   };
   const definition = () =>
     answerForm(pageContext.language, submission, toLocalDate(deps.clock.now()));

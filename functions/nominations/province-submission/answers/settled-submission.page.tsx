@@ -11,6 +11,7 @@ import { CsrfField } from "../../../platform/components/forms/field.tsx";
 import type { PresignedUploadForm } from "../../../platform/components/forms/upload-form.tsx";
 import { PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { Form, FormField, FormFields } from "../../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
@@ -46,8 +47,8 @@ type Props = SubmissionProps & {
 
 /** Renders a submission that can no longer be changed: sent, being sent, or replaced. */
 export const SettledSubmissionPage = (props: Props) => {
-  const { pageContext, submission, answers, answering } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { submission, answers, answering } = props;
   const { issue, state, kind } = submission;
   const facts = submissionFactMessages[language];
   const scanErrors = [
@@ -81,7 +82,8 @@ export const SettledSubmissionPage = (props: Props) => {
   );
 };
 
-const StateNotice = ({ pageContext, submission, answers }: Props) => {
+const StateNotice = ({ submission, answers }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const { issue, state, kind, addressee } = submission;
   const messages = getSubmissionMessages(language, kind).issue;
@@ -115,7 +117,8 @@ const StateNotice = ({ pageContext, submission, answers }: Props) => {
   );
 };
 
-const Bundle = ({ pageContext, submission: { id }, parts }: Props) => {
+const Bundle = ({ submission: { id }, parts }: Props) => {
+  const pageContext = usePageContext();
   const messages = answerMessages[pageContext.language];
   const path = pagePathname(pageContext);
   const last = parts.at(-1);
@@ -152,7 +155,8 @@ const Bundle = ({ pageContext, submission: { id }, parts }: Props) => {
   );
 };
 
-const Answers = ({ pageContext, answers }: Props) => {
+const Answers = ({ answers }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = answerMessages[language];
   return (
@@ -193,8 +197,9 @@ const Answers = ({ pageContext, answers }: Props) => {
 const AnswerForm = (
   props: Props & AnswerFormProps & { readonly scanErrors: ReturnType<typeof refusalErrors> },
 ) => {
-  const { pageContext, submission, answers, form } = props;
-  const messages = answerMessages[pageContext.language];
+  const { language } = usePageContext();
+  const { submission, answers, form } = props;
+  const messages = answerMessages[language];
   const answered = new Set(answers.flatMap(({ outcomes }) => outcomes.map(({ entry }) => entry)));
   const keys = submission.entries.map(entryKey);
   const omit = keys.filter((_, index) => answered.has(index));

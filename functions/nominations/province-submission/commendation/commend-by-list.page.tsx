@@ -10,16 +10,16 @@ import { Button } from "../../../platform/components/forms/button.tsx";
 import { CsrfField, ErrorSummary, TextArea } from "../../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { FormFields } from "../../../platform/forms/form.page.tsx";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
-import { type PageContext, pagePathname } from "../../../platform/pure/page-context.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
 import type { TableRefusal } from "../../../platform/pure/tables/rows-by-header.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
 import type { ListFault } from "./check-list.rules.ts";
 import { commendationMessages } from "./commendation.messages.ts";
 
 export type CommendByListProps = {
-  readonly pageContext: PageContext;
   readonly season: Season;
   /** The season has a list that is drawn but not signed. */
   readonly hasDraft: boolean;
@@ -32,7 +32,8 @@ export type CommendByListProps = {
 };
 
 export const CommendByListPage = (props: CommendByListProps) => {
-  const { pageContext, season, form, linesError, faults = [], notes = [] } = props;
+  const pageContext = usePageContext();
+  const { season, form, linesError, faults = [], notes = [] } = props;
   const { language } = pageContext;
   const messages = commendationMessages[language];
   const { prepare, issue } = getSubmissionMessages(language, "decision");
@@ -48,10 +49,10 @@ export const CommendByListPage = (props: CommendByListProps) => {
     ...faults.map((fault) => ({ ...fault, right: messages.problems[fault.problem] })),
   ];
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
+    <Layout title={messages.title}>
       <ErrorSummary errors={errors} />
-      <CellErrorTable language={language} invalidCells={invalidCells} />
-      <TableNotes language={language} notes={notes} />
+      <CellErrorTable invalidCells={invalidCells} />
+      <TableNotes notes={notes} />
       {notes.length > 0 && errors.length + invalidCells.length === 0 && (
         <Notice kind="info" title={messages.checkNotes} />
       )}
@@ -60,7 +61,6 @@ export const CommendByListPage = (props: CommendByListProps) => {
       <form method="post" enctype="multipart/form-data" action={path}>
         <CsrfField />
         <TextArea
-          language={language}
           name="lines"
           label={messages.lines}
           hint={messages.linesHint}

@@ -48,7 +48,7 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   const draft = existing.find(
     ({ seasonId, state, listSource }) => seasonId === season.id && state === "drawn" && listSource,
   );
-  const props = { pageContext, season, hasDraft: draft !== undefined };
+  const props = { season, hasDraft: draft !== undefined };
   if (request.method === "GET") {
     const signer = (draft ?? existing[0])?.signer;
     const form = definition.blank({
@@ -60,7 +60,7 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
     const source = draft?.listSource;
     const stored = source && (await deps.files.download(source.key, source.versionId));
     const lines = typeof stored === "object" ? new TextDecoder().decode(stored.bytes) : "";
-    return htmlReply(CommendByListPage({ ...props, form, lines }));
+    return htmlReply(pageContext, CommendByListPage, { ...props, form, lines });
   }
 
   const form = definition.parse(request.form);
@@ -68,7 +68,12 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   const table = await readList(deps, request);
   const { notes } = table;
   const show = (shown: Partial<CommendByListProps>, status = 422) =>
-    htmlReply(CommendByListPage({ ...props, form, notes, lines: typed, ...shown }), status);
+    htmlReply(
+      pageContext,
+      CommendByListPage,
+      { ...props, form, notes, lines: typed, ...shown },
+      status,
+    );
   if (table.outcome !== "read" && table.outcome !== "none") return show({ refusal: table });
   const findUnits = createUnitFinder(
     await deps.registry.listOrganisations(alliance.province, today),

@@ -6,10 +6,11 @@ import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { SummaryList } from "../../../platform/components/summary-list.tsx";
 import { Beside } from "../../../platform/components/documents/viewer.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { Form, FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { toLocalDate, formatLongDate } from "../../../../schemas/values/dates.ts";
-import { type PageContext, pagePathname } from "../../../platform/pure/page-context.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
 import type { ListReviewContent } from "../review-content.rules.ts";
 import { nextStageTitle } from "../review.rules.ts";
@@ -26,7 +27,6 @@ import type { listReviewForm } from "../review-form.rules.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
-  readonly pageContext: PageContext;
   readonly content: ListReviewContent;
   /** The review whose stage and due date stand for the list. */
   readonly first: ListReviewContent["pendingReviews"][number];
@@ -41,13 +41,11 @@ type Props = {
 };
 
 /** Renders a people list on which nobody waits for the reviewer any more. */
-export const ListAnsweredPage = ({
-  pageContext,
-  content,
-}: Pick<Props, "content" | "pageContext">) => {
+export const ListAnsweredPage = ({ content }: Pick<Props, "content">) => {
+  const pageContext = usePageContext();
   const messages = reviewListMessages[pageContext.language];
   return (
-    <Layout pageContext={pageContext} title={messages.none}>
+    <Layout title={messages.none}>
       <PageHead title={messages.none} caption={content.ownerName} lead={messages.noneLead} />
       <div class="acts">
         <ButtonLink href={pendingReviewsUrl(pageContext)}>
@@ -60,13 +58,13 @@ export const ListAnsweredPage = ({
 
 /** Renders the bulk review of a people list: its shared documents beside one approval. */
 export const ReviewListPage = (props: Props) => {
-  const { pageContext, content, first, form } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { content, first, form } = props;
   const messages = reviewMessages[language];
   const title = reviewListMessages[language].waiting(content.pendingReviews.length);
   const { ownerName, reviewer } = content;
   return (
-    <Layout pageContext={pageContext} title={title} width="board" script="viewer">
+    <Layout title={title} width="board" script="viewer">
       <FormProblems form={form} />
       <PartialResult {...props} />
       <AnswerRecordedNotice done={props.done} />
@@ -82,10 +80,11 @@ export const ReviewListPage = (props: Props) => {
   );
 };
 
-const PartialResult = ({ pageContext, content, form, refused }: Props) => {
+const PartialResult = ({ content, form, refused }: Props) => {
+  const { language } = usePageContext();
   if (!refused) return null;
   const ticked = form.input.getAll("approve");
-  const messages = reviewListMessages[pageContext.language];
+  const messages = reviewListMessages[language];
   const names = content.pendingReviews.flatMap(({ nomination: { id, nominee } }) =>
     refused.includes(id) ? [labelNominee(nominee)] : [],
   );
@@ -105,7 +104,8 @@ const PartialResult = ({ pageContext, content, form, refused }: Props) => {
   );
 };
 
-const ListSummary = ({ pageContext, content, first }: Props) => {
+const ListSummary = ({ content, first }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewMessages[language];
   const nominations = content.pendingReviews.map(({ nomination }) => nomination);
@@ -130,23 +130,19 @@ const ListSummary = ({ pageContext, content, first }: Props) => {
         <h2 id="papers">{reviewListMessages[language].papers}</h2>
         {[...bySubmission.values()].map((nomination) => (
           <SubmissionFold
-            language={language}
             nomination={nomination}
             at={`${pendingReviewsUrl(pageContext)}/${buildReviewPath(nomination)}/files`}
           />
         ))}
         <MissingSubmissionNotice awardees={nominations.filter(lacksSubmission)} />
-        <DocumentFolds
-          language={language}
-          files={content.documents}
-          at={`${pagePathname(pageContext)}/all/files`}
-        />
+        <DocumentFolds files={content.documents} at={`${pagePathname(pageContext)}/all/files`} />
       </section>
     </>
   );
 };
 
-const ApprovalForm = ({ pageContext, content, first, form, asksConsent }: Props) => {
+const ApprovalForm = ({ content, first, form, asksConsent }: Props) => {
+  const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
   const ticked = form.input.getAll("approve");
@@ -160,7 +156,6 @@ const ApprovalForm = ({ pageContext, content, first, form, asksConsent }: Props)
       </p>
       <CheckboxGroup
         {...form.fields.approve.control}
-        language={language}
         errors={form.errors}
         name="approve"
         values={ticked}

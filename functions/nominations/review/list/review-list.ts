@@ -58,26 +58,34 @@ export async function reviewPeopleList(
   const [first] = pendingReviews;
   if (!first)
     return method === "GET"
-      ? htmlReply(ListAnsweredPage({ pageContext, content }))
+      ? htmlReply(pageContext, ListAnsweredPage, { content })
       : seeOther(pagePathname(pageContext));
   const nominations = pendingReviews.map(({ nomination }) => nomination);
   const ids = nominations.map(({ id }) => id);
   const definition = listReviewForm(pageContext.language, first.stage.stage, nominations);
-  const pageProps = { pageContext, content, first, asksConsent: form.has("consentAsked") };
+  const pageProps = { content, first, asksConsent: form.has("consentAsked") };
   if (method === "GET") {
     const ticksAll = query.get("ticked") === "all";
     const after = query.get("after") ?? "";
     const done =
       parseReviewPath(...after.split("/")) && `${pendingReviewsUrl(pageContext)}/${after}`;
     const blank = definition.blank({ approve: ticksAll ? ids : [] });
-    return htmlReplyWithFrames(
-      ReviewListPage({ ...pageProps, form: blank, done, asksConsent: ticksAll }),
-    );
+    return htmlReplyWithFrames(pageContext, ReviewListPage, {
+      ...pageProps,
+      form: blank,
+      done,
+      asksConsent: ticksAll,
+    });
   }
   // People who were answered in the meantime, perhaps by this same request, are left out.
   const parsed = definition.parse(keepTicks(form, ids));
   if (!parsed.values)
-    return htmlReplyWithFrames(ReviewListPage({ ...pageProps, form: parsed }), parsed.status);
+    return htmlReplyWithFrames(
+      pageContext,
+      ReviewListPage,
+      { ...pageProps, form: parsed },
+      parsed.status,
+    );
   const { approve: ticked, score } = parsed.values;
   const chosen = pendingReviews.filter(({ nomination }) => ticked.includes(nomination.id));
   const review = { answer: "approve", ...(score !== undefined && { score }) } as const;
@@ -86,7 +94,9 @@ export async function reviewPeopleList(
   const approvedIds = new Set(ticked.filter((id) => ![...left, ...refused].includes(id)));
   const rest = pendingReviews.filter(({ nomination }) => !approvedIds.has(nomination.id));
   return htmlReplyWithFrames(
-    ReviewListPage({
+    pageContext,
+    ReviewListPage,
+    {
       ...pageProps,
       form: { ...parsed, input: keepTicks(form, left) },
       refused,
@@ -95,7 +105,7 @@ export async function reviewPeopleList(
         pendingReviews: rest,
         answeredCount: answeredCount + approvedIds.size,
       },
-    }),
+    },
     refused.length > 0 ? 409 : 200,
   );
 }

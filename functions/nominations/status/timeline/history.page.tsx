@@ -1,5 +1,6 @@
 import { Fold } from "../../../platform/components/fold.tsx";
 import { Timeline, type TimelineItem } from "../../../platform/components/timeline.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { nominationMessages } from "../../dossier/nomination.messages.ts";
 import type { NominationView } from "../status.rules.ts";
 import { buildMailEntries, type NominationTimelineEntry } from "./timeline.rules.ts";
@@ -8,7 +9,8 @@ import { traceMessages } from "../trace/trace.messages.ts";
 const shownDraftEntries = 4;
 
 /** Renders what people did with a nomination and, for the desk, the emails about it. */
-export const HistoryCard = ({ pageContext: { language }, history, mails, is }: NominationView) => {
+export const HistoryCard = ({ history, mails, is }: NominationView) => {
+  const { language } = usePageContext();
   const { folds } = traceMessages[language];
   const bouncedCount = mails.filter(({ state }) => state === "bounced").length;
   // The entries before the first submission are many and small: each file, each edit.

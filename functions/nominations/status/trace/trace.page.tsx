@@ -22,9 +22,9 @@ const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
 /** Renders why a nomination waits, with whom, since and until when, and what the desk can do. */
 export const TraceSection = (view: NominationView) => {
-  const { pageContext, nomination, holder, trace, is, now } = view;
+  const { language } = usePageContext();
+  const { nomination, holder, trace, is, now } = view;
   if (!trace) return null;
-  const { language } = pageContext;
   const messages = traceMessages[language];
   const { people, since, remindedAt, deadline, stall, session, voteObstacle, actions } = trace;
   const stage = nomination.route[nomination.current];

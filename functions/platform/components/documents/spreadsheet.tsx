@@ -14,7 +14,7 @@ type SpreadsheetFieldProps = {
 /** A file input for a spreadsheet. Its form must be `multipart/form-data`. */
 export const SpreadsheetField = ({ errors }: SpreadsheetFieldProps) => {
   const { language } = usePageContext();
-  const file = { language, errors, name: "file", label: spreadsheetMessages[language].file };
+  const file = { errors, name: "file", label: spreadsheetMessages[language].file };
   return (
     <Field {...file}>
       <input
@@ -35,11 +35,9 @@ type CellError = { readonly cell: string; readonly found: string; readonly right
 const maxErrorsShown = 200;
 
 /** Lists the cells that must be fixed before a spreadsheet is accepted, if there are any. */
-export const CellErrorTable = (props: {
-  readonly language: Language;
-  readonly invalidCells: readonly CellError[];
-}) => {
-  const { language, invalidCells } = props;
+export const CellErrorTable = (props: { readonly invalidCells: readonly CellError[] }) => {
+  const { language } = usePageContext();
+  const { invalidCells } = props;
   const messages = spreadsheetMessages[language];
   if (invalidCells.length === 0) return null;
   const shown = invalidCells.slice(0, maxErrorsShown);
@@ -108,11 +106,9 @@ const formatRefusal = (
 };
 
 /** Says what the reader skipped or converted, if anything. */
-export const TableNotes = (props: {
-  readonly language: Language;
-  readonly notes: readonly TableNote[] | undefined;
-}) => {
-  const { language, notes = [] } = props;
+export const TableNotes = (props: { readonly notes: readonly TableNote[] | undefined }) => {
+  const { language } = usePageContext();
+  const { notes = [] } = props;
   const messages = spreadsheetMessages[language];
   if (notes.length === 0) return null;
   return (

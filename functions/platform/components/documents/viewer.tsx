@@ -1,5 +1,4 @@
 import type { Child } from "hono/jsx";
-import type { Language } from "../../../../schemas/primitives.ts";
 import { assetPaths } from "../../assets/paths.ts";
 import { viewerMessages } from "../../messages/viewer.messages.ts";
 import { usePageContext } from "../use-page-context.ts";
@@ -51,26 +50,28 @@ export const Viewer = ({ href, title, isPdf }: ViewerProps) => {
 };
 
 type FramedLayoutProps = {
-  readonly language: Language;
   readonly title: string;
   readonly children?: Child;
 };
 
 /** The HTML document around a framed page: no header or footer, and links open a new tab. */
-export const FramedLayout = ({ language, title, children }: FramedLayoutProps) => (
-  <html lang={language}>
-    <head>
-      <meta charset="utf-8" />
-      <meta name="viewport" content="width=device-width, initial-scale=1" />
-      <meta name="color-scheme" content="light dark" />
-      <meta name="robots" content="noindex" />
-      <title>{title}</title>
-      <base target="_blank" />
-      <link rel="stylesheet" href={assetPaths.stylesheet} />
-      <script src={assetPaths.viewer} defer></script>
-    </head>
-    <body>
-      <main class="framed">{children}</main>
-    </body>
-  </html>
-);
+export const FramedLayout = ({ title, children }: FramedLayoutProps) => {
+  const { language } = usePageContext();
+  return (
+    <html lang={language}>
+      <head>
+        <meta charset="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta name="color-scheme" content="light dark" />
+        <meta name="robots" content="noindex" />
+        <title>{title}</title>
+        <base target="_blank" />
+        <link rel="stylesheet" href={assetPaths.stylesheet} />
+        <script src={assetPaths.viewer} defer></script>
+      </head>
+      <body>
+        <main class="framed">{children}</main>
+      </body>
+    </html>
+  );
+};

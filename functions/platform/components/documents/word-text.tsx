@@ -1,21 +1,21 @@
 import type { WordBlock, WordText } from "../../../../schemas/documents/word-text.ts";
-import type { Language } from "../../../../schemas/primitives.ts";
 import { viewerMessages } from "../../messages/viewer.messages.ts";
 import { FramedLayout } from "./viewer.tsx";
+import { usePageContext } from "../use-page-context.ts";
 
 type Props = {
-  readonly language: Language;
   readonly name: string;
   /** Undefined for a file that cannot be shown as text. */
   readonly text: WordText | undefined;
 };
 
 /** Shows the text of a Word file in a frame, or says that the file must be downloaded. */
-export const WordTextPage = ({ language, name, text }: Props) => {
+export const WordTextPage = ({ name, text }: Props) => {
+  const { language } = usePageContext();
   const messages = viewerMessages[language];
   const blocks = text?.blocks ?? [];
   return (
-    <FramedLayout language={language} title={name}>
+    <FramedLayout title={name}>
       <h1 class="hidden">{name}</h1>
       <p class="facts">{blocks.length > 0 ? messages.textOnly : messages.unreadable}</p>
       <div class="as-typed" lang="vi">

@@ -34,7 +34,6 @@ export const ConsentField = ({ label, consent }: Props) => {
     <>
       <input type="hidden" name="consentAsked" value="yes" />
       <CheckboxField
-        language={language}
         name="consent"
         label={label}
         checked={consent === "given"}

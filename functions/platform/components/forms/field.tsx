@@ -1,5 +1,4 @@
 import type { Child } from "hono/jsx";
-import type { Language } from "../../../../schemas/primitives.ts";
 import { uiMessages } from "../../messages/ui.messages.ts";
 import { numberMessages } from "../../messages/numbers.messages.ts";
 import { usePageContext } from "../use-page-context.ts";
@@ -11,7 +10,6 @@ export type FieldError = { readonly field: string; readonly message: string };
  * list to every field.
  */
 export type FieldProps = {
-  readonly language: Language;
   readonly name: string;
   readonly label: string;
   readonly hint?: string | undefined;
@@ -49,19 +47,22 @@ export const FieldMessage = (field: FieldProps) => {
   const error = fieldErrorMessage(field);
   return error === undefined ? null : (
     <p class="field-error" id={`${field.name}-error`}>
-      <span class="hidden">{uiMessages[field.language].errorPrefix} </span>
+      <span class="hidden">{uiMessages[usePageContext().language].errorPrefix} </span>
       {error}
     </p>
   );
 };
 
 /** A label's text, followed by "(optional)" for an optional field. */
-export const LabelText = ({ language, label, optional }: FieldProps) => (
-  <>
-    {label}
-    {optional === true && <span class="optional"> {uiMessages[language].optional}</span>}
-  </>
-);
+export const LabelText = ({ label, optional }: FieldProps) => {
+  const { language } = usePageContext();
+  return (
+    <>
+      {label}
+      {optional === true && <span class="optional"> {uiMessages[language].optional}</span>}
+    </>
+  );
+};
 
 /** Wraps a control, passed as the child, with its label, hint and validation message. */
 export const Field = ({ children, ...field }: FieldProps & { readonly children?: Child }) => (
@@ -116,12 +117,14 @@ export const TextField = ({
       maxlength={maxlength}
       {...fieldAriaAttributes(field, understood !== undefined)}
     />
-    {understood !== undefined && (
-      <p class="hint" id={`${field.name}-understood`}>
-        {numberMessages[field.language].understood(understood)}
-      </p>
-    )}
+    {understood !== undefined && <UnderstoodHint name={field.name} figure={understood} />}
   </Field>
+);
+
+const UnderstoodHint = ({ name, figure }: { readonly name: string; readonly figure: string }) => (
+  <p class="hint" id={`${name}-understood`}>
+    {numberMessages[usePageContext().language].understood(figure)}
+  </p>
 );
 
 type TextAreaProps = FieldProps & {
@@ -223,6 +226,6 @@ export const ErrorSummary = ({ errors = [] }: ErrorSummaryProps) => {
 
 /** The hidden CSRF token field. Every form that posts must include it. */
 export const CsrfField = () => {
-  const pageContext = usePageContext();
-  return <input type="hidden" name="nonce" value={pageContext.csrfToken} />;
+  const { csrfToken } = usePageContext();
+  return <input type="hidden" name="nonce" value={csrfToken} />;
 };

@@ -1,14 +1,15 @@
 import { formMessages } from "../../forms/form.messages.ts";
 import type { FormState } from "../../forms/form.rules.ts";
-import type { PageContext } from "../../pure/page-context.ts";
 import { ButtonLink } from "./button.tsx";
 import { Layout, PageHead } from "../layout.tsx";
 import { SummaryList } from "../summary-list.tsx";
+import { usePageContext } from "../use-page-context.ts";
 
-type Props = { readonly form: Pick<FormState, "fields" | "input" | "language"> };
+type Props = { readonly form: Pick<FormState, "fields" | "input"> };
 
 /** Lists what was typed into a form that can no longer be saved, by label, so that it can be copied. */
-export const UnsavedInput = ({ form: { fields, input, language } }: Props) => {
+export const UnsavedInput = ({ form: { fields, input } }: Props) => {
+  const { language } = usePageContext();
   const rows = [...input].flatMap(([name, text]) => {
     const control = fields[name]?.control;
     // A field that the form no longer declares is told from a token by its spaces.
@@ -27,17 +28,17 @@ export const UnsavedInput = ({ form: { fields, input, language } }: Props) => {
 };
 
 type PageProps = Props & {
-  readonly pageContext: PageContext;
   /** What happened in the meantime. */
   readonly lead?: string;
   readonly back: { readonly href: string; readonly label: string };
 };
 
 /** Answers a submission that came too late. A redirect would lose its text and delete its draft. */
-export const UnsavedInputPage = ({ pageContext, form, lead, back }: PageProps) => {
-  const title = formMessages[pageContext.language].tooLateTitle;
+export const UnsavedInputPage = ({ form, lead, back }: PageProps) => {
+  const { language } = usePageContext();
+  const title = formMessages[language].tooLateTitle;
   return (
-    <Layout pageContext={pageContext} title={title}>
+    <Layout title={title}>
       <PageHead title={title} lead={lead} />
       <UnsavedInput form={form} />
       <ButtonLink href={back.href}>{back.label}</ButtonLink>

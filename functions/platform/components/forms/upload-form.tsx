@@ -1,6 +1,6 @@
-import type { Language } from "../../../../schemas/primitives.ts";
 import { uiMessages } from "../../messages/ui.messages.ts";
 import { Button } from "./button.tsx";
+import { usePageContext } from "../use-page-context.ts";
 
 /** A presigned POST form with which the browser uploads directly to S3. */
 export type PresignedUploadForm = {
@@ -11,7 +11,6 @@ export type PresignedUploadForm = {
 };
 
 type Props = {
-  readonly language: Language;
   /** Identifies the upload. Must be unique on the page. */
   readonly name: string;
   readonly label: string;
@@ -33,7 +32,6 @@ const defaultAccept =
  * it, the stylesheet shows the warning while the required input has a file.
  */
 export const UploadForm = ({
-  language,
   name,
   label,
   accept = defaultAccept,
@@ -41,6 +39,7 @@ export const UploadForm = ({
   submitLabel,
   several,
 }: Props) => {
+  const { language } = usePageContext();
   const messages = uiMessages[language];
   return (
     <form
@@ -81,8 +80,11 @@ export const UploadForm = ({
 };
 
 /** Without script an expired form ends on S3's own error page, so its meaning is given beforehand. */
-export const UploadExpiryNote = ({ language }: Pick<Props, "language">) => (
-  <noscript>
-    <p class="hint">{uiMessages[language].uploadMayExpire}</p>
-  </noscript>
-);
+export const UploadExpiryNote = () => {
+  const { language } = usePageContext();
+  return (
+    <noscript>
+      <p class="hint">{uiMessages[language].uploadMayExpire}</p>
+    </noscript>
+  );
+};

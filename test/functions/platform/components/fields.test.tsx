@@ -6,8 +6,8 @@ import {
   TextArea,
   TextField,
 } from "../../../../functions/platform/components/forms/field.tsx";
+import { renderComponent } from "../../../support/render-component.tsx";
 
-const html = (markup: { toString: () => string }) => markup.toString();
 const errors = [
   { field: "name", message: "Ghi tên, ví dụ HTX Pô Kô" },
   { field: "other", message: "của ô khác" },
@@ -16,15 +16,8 @@ const errors = [
 describe("a form field", () => {
   it("preserves its input and is linked to its hint and error", () => {
     expect(
-      html(
-        <TextField
-          language="vi"
-          name="name"
-          label="Tên"
-          hint="Đầy đủ"
-          value={`"Pô" <Kô>`}
-          errors={errors}
-        />,
+      renderComponent(
+        <TextField name="name" label="Tên" hint="Đầy đủ" value={`"Pô" <Kô>`} errors={errors} />,
       ),
     ).toBe(
       '<div class="field wrong"><label for="name">Tên</label><p class="hint" id="name-hint">Đầy đủ</p>' +
@@ -34,22 +27,23 @@ describe("a form field", () => {
   });
 
   it("omits ARIA attributes without an error or hint, and marks itself optional", () => {
-    expect(html(<TextField language="en" name="name" label="Name" optional />)).toBe(
+    expect(
+      renderComponent(<TextField name="name" label="Name" optional />, { language: "en" }),
+    ).toBe(
       '<div class="field"><label for="name">Name<span class="optional"> (optional)</span></label><input class="w-full" id="name" name="name" type="text" value=""/></div>',
     );
   });
 
   it("preserves a textarea's leading newline and escapes its content", () => {
     const value = "\nmột</textarea><script>";
-    expect(html(<TextArea language="vi" name="a" label="A" value={value} />)).toContain(
+    expect(renderComponent(<TextArea name="a" label="A" value={value} />)).toContain(
       '<textarea id="a" name="a" rows="6" placeholder=" ">\n\nmột&lt;/textarea&gt;&lt;script&gt;</textarea>',
     );
   });
 
   it("gives the first radio button the id that the error summary links to", () => {
-    const group = html(
+    const group = renderComponent(
       <RadioGroup
-        language="vi"
         name="name"
         label="Ý kiến"
         errors={errors}
@@ -73,11 +67,11 @@ describe("a form field", () => {
       { value: "gl", label: "Gia Lai" },
     ];
     expect(
-      html(<SelectField language="vi" name="p" label="Tỉnh" options={options} value="gl" />),
+      renderComponent(<SelectField name="p" label="Tỉnh" options={options} value="gl" />),
     ).toContain(
       '<option value="kt">Kon Tum</option><option value="gl" selected="">Gia Lai</option>',
     );
-    expect(html(<CheckboxField language="vi" name="s" label="Đúng" checked />)).toContain(
+    expect(renderComponent(<CheckboxField name="s" label="Đúng" checked />)).toContain(
       '<input type="checkbox" id="s" name="s" value="yes" checked=""/>',
     );
   });

@@ -5,8 +5,8 @@ import { HomePage } from "../../../../functions/platform/site/home.page.tsx";
 import { LinkProblemPage } from "../../../../functions/auth/link-problem.page.tsx";
 import { LinkVoidReason } from "../../../../schemas/auth/link.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
+import { renderComponent } from "../../../support/render-component.tsx";
 
-const html = (markup: { toString: () => string }) => markup.toString();
 const helpLine = "024 1234 5678 (giờ hành chính)";
 /** Counts the help line links on a page. */
 const countHelpLinks = (page: string) =>
@@ -14,7 +14,7 @@ const countHelpLinks = (page: string) =>
 
 describe("every page", () => {
   const { pageContext } = aPageRequest({ path: '/review/abc?x="' }, aViewer("desk"));
-  const page = html(<Layout pageContext={{ ...pageContext, mock: true }} title="<Bàn>" />);
+  const page = renderComponent(<Layout title="<Bàn>" />, { ...pageContext, mock: true });
 
   it("has a language, a title, a main landmark and a skip link", () => {
     expect(page).toMatch(/^<html lang="vi">/);
@@ -25,9 +25,10 @@ describe("every page", () => {
   });
 
   it("shows the navigation for the viewer's seats and marks the current page", () => {
-    const atDesk = html(
-      <Layout pageContext={{ ...pageContext, path: "/desk?season=x" }} title="x" />,
-    );
+    const atDesk = renderComponent(<Layout title="x" />, {
+      ...pageContext,
+      path: "/desk?season=x",
+    });
     expect(atDesk).toContain('<a href="/desk" aria-current="page">Hồ sơ đang xét</a>');
     expect(atDesk).toContain('<a href="/registry">Danh bạ</a>');
     expect(atDesk.match(/aria-current/g)).toHaveLength(1);
@@ -42,14 +43,14 @@ describe("every page", () => {
 
   it("warns that the seal and signature are samples only in mock mode", () => {
     expect(page).toContain("không có giá trị pháp lý");
-    expect(html(<Layout pageContext={pageContext} title="x" />)).not.toContain(
+    expect(renderComponent(<Layout title="x" />, pageContext)).not.toContain(
       "không có giá trị pháp lý",
     );
   });
 
   it("shows the help line in the footer if one is configured", () => {
     expect(
-      countHelpLinks(html(<Layout pageContext={{ ...pageContext, helpLine }} title="x" />)),
+      countHelpLinks(renderComponent(<Layout title="x" />, { ...pageContext, helpLine })),
     ).toBe(1);
     expect(page).not.toContain("tel:");
   });
@@ -61,7 +62,7 @@ describe("every page", () => {
 
 describe("the home page", () => {
   it("offers sign-in and decision verification", () => {
-    const page = html(<HomePage pageContext={aPageRequest().pageContext} />);
+    const page = renderComponent(<HomePage />, aPageRequest().pageContext);
     expect(page).toMatch(
       /<form method="post" action="\/sign-in">.*name="email".*Gửi mã đăng nhập/s,
     );
@@ -71,9 +72,10 @@ describe("the home page", () => {
   });
 
   it("tells a viewer without a seat whom to contact", () => {
-    const page = html(
-      <HomePage pageContext={{ ...aPageRequest({}, aViewer()).pageContext, helpLine }} />,
-    );
+    const page = renderComponent(<HomePage />, {
+      ...aPageRequest({}, aViewer()).pageContext,
+      helpLine,
+    });
     expect(countHelpLinks(page)).toBe(2);
     expect(page).toContain("Y Hoa hiện chưa giữ vai trò nào");
     expect(page).not.toContain('action="/sign-in"');
@@ -94,9 +96,7 @@ describe("an error page", () => {
     "for %s explains what happened, what was saved and whom to contact",
     (problem) => {
       for (const language of ["vi", "en"] as const) {
-        const page = html(
-          <ProblemPage language={language} problem={problem} helpLine={helpLine} />,
-        );
+        const page = renderComponent(<ProblemPage problem={problem} />, { language, helpLine });
         expect(page).toMatch(/<h1>.{10,}<\/h1><p class="lead">.{10,}<\/p>/);
         expect(page).toMatch(language === "vi" ? /hãy hỏi Ban Tổ chức/ : /ask the Organisation/);
         expect(countHelpLinks(page)).toBe(2);
@@ -115,7 +115,7 @@ describe("an error page", () => {
     (why) => {
       const contact = { name: "bà <Hoa>", organisation: "Liên minh" };
       const pageContext = { language: "vi", helpLine } as const;
-      const page = html(<LinkProblemPage pageContext={pageContext} why={why} contact={contact} />);
+      const page = renderComponent(<LinkProblemPage why={why} contact={contact} />, pageContext);
       expect(page).toContain("không làm thay đổi gì");
       expect(page).toContain("bà &lt;Hoa&gt;, Liên minh");
       expect(page.includes("xin đường dẫn mới</a>")).toBe(
@@ -123,7 +123,7 @@ describe("an error page", () => {
       );
       expect(countHelpLinks(page)).toBe(2);
       expect(
-        html(<LinkProblemPage pageContext={pageContext} why={why} contact={undefined} />),
+        renderComponent(<LinkProblemPage why={why} contact={undefined} />, pageContext),
       ).toContain("Ban Tổ chức cán bộ");
     },
   );

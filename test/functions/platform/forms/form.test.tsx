@@ -5,7 +5,7 @@ import { defineForm, type FormState } from "../../../../functions/platform/forms
 import { htmlReply } from "../../../../functions/platform/reply.ts";
 import { Slug } from "../../../../schemas/primitives.ts";
 import { parsePage } from "../../../support/page-reader.ts";
-import { renderComponent } from "../../../support/render-component.tsx";
+import { aPageRequest } from "../../../support/a-request.ts";
 
 const options = [
   { value: "a", label: "Một" },
@@ -33,14 +33,16 @@ const post = (changes: Record<string, string> = {}) =>
 const render = async (form: FormState) =>
   parsePage(
     await htmlReply(
-      renderComponent(
+      aPageRequest({ language: form.language }).pageContext,
+      () => (
         <main>
           <FormProblems form={form} />
           <Form form={form}>
             <FormFields form={form} />
           </Form>
-        </main>,
+        </main>
       ),
+      {},
     ),
   );
 

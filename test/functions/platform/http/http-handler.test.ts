@@ -2,10 +2,11 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { httpHandler } from "../../../../functions/platform/http/http-handler.ts";
 import { page } from "../../../../functions/platform/page.ts";
 import { NotFound, Unavailable } from "../../../../functions/platform/pure/errors.ts";
-import { htmlReply, type Reply } from "../../../../functions/platform/reply.ts";
+import type { Reply } from "../../../../functions/platform/reply.ts";
 import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
 import { captureLog, type LogLine } from "../../../support/captured-log.ts";
 import { lambdaContext, anHttpEvent } from "../an-http-event.ts";
+import { anHtmlReply } from "../../../support/a-request.ts";
 
 let lines: readonly LogLine[];
 beforeEach(() => {
@@ -17,7 +18,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-const ok = () => htmlReply("<p>Trang</p>");
+const ok = () => anHtmlReply("<p>Trang</p>");
 const publicPage = (run: () => Promise<Reply>) => page({ name: "test", for: "everyone", run });
 const get = anHttpEvent("GET", "/");
 const token = "t".repeat(43);
@@ -132,7 +133,7 @@ describe("the log", () => {
     const slow = Promise.withResolvers<Reply>();
     const handler = httpHandler({
       name: "test",
-      run: ({ rawPath }) => (rawPath === "/slow" ? slow.promise : htmlReply("", 202)),
+      run: ({ rawPath }) => (rawPath === "/slow" ? slow.promise : anHtmlReply("", 202)),
     });
     const first = handler(anHttpEvent("GET", "/slow"), { ...lambdaContext, awsRequestId: "first" });
     await handler(get, { ...lambdaContext, awsRequestId: "second" });

@@ -1,18 +1,19 @@
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { toHttpResponse } from "../../../../functions/platform/http/http-response.ts";
-import { downloadReply, htmlReply } from "../../../../functions/platform/reply.ts";
+import { downloadReply } from "../../../../functions/platform/reply.ts";
 import {
   isValidCsrfToken,
   createCsrfToken,
 } from "../../../../functions/platform/http/authentication.ts";
+import { anHtmlReply } from "../../../support/a-request.ts";
 
 const browser = { headers: { "accept-encoding": "gzip, deflate, br" } };
 const longText = "Liên minh Hợp tác xã tỉnh Kon Tum ".repeat(100);
 
 describe("toHttpResponse", () => {
   it("gzips text if the client accepts gzip", async () => {
-    const page = await htmlReply(longText);
+    const page = await anHtmlReply(longText);
     const { body = "", headers, isBase64Encoded } = toHttpResponse(page, browser);
     expect(headers).toMatchObject({ "content-encoding": "gzip", vary: "accept-encoding" });
     expect(isBase64Encoded).toBe(true);

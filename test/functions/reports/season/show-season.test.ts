@@ -73,7 +73,7 @@ it("links the desk from a reviewer forecast to be late to that reviewer's dossie
     const nameOf = () => ({ name: "Liên minh HTX tỉnh Kon Tum", people: ["Y Lan"] });
     const rest = { at: undefined, seasons: [], season: "", backlog: [] };
     return String(
-      (await htmlReply(SeasonPage({ pageContext, late: [day], nameOf, ...rest }))).body,
+      (await htmlReply(pageContext, SeasonPage, { late: [day], nameOf, ...rest })).body,
     );
   };
   expect(await renderAs("desk")).toContain('href="/desk?name=Y+Lan"');

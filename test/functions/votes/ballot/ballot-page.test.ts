@@ -1,7 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { BallotPage } from "../../../../functions/votes/ballot/ballot.page.tsx";
-import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
 import {
   ballotForm,
   type BallotPaper,
@@ -13,6 +12,7 @@ import {
   loadGroupsOf2021,
 } from "../../../../infra/scenarios/season/clusters.ts";
 import { anId, aCandidate, aSession, aVoter } from "../../../support/a-session.ts";
+import { renderPage } from "../../../support/render-component.tsx";
 
 const session = aSession(
   {},
@@ -20,15 +20,23 @@ const session = aSession(
 );
 const voter = aVoter(1, [7]);
 
-type Overrides = { paper?: BallotPaper; posted?: Record<string, string> } & Record<string, unknown>;
+type Overrides = { paper?: BallotPaper; posted?: Record<string, string>; path?: string } & Record<
+  string,
+  unknown
+>;
 
 const renderBallot = (
   language: "vi" | "en",
-  { paper = buildBallotPaper(session, voter, 1), posted, ...overrides }: Overrides = {},
+  {
+    paper = buildBallotPaper(session, voter, 1),
+    posted,
+    path = "/ballot/token?from=mail",
+    ...overrides
+  }: Overrides = {},
 ): string =>
-  (
-    BallotPage({
-      pageContext: { language, path: "/ballot/token?from=mail", csrfToken: "a nonce", mock: true },
+  renderPage(
+    BallotPage,
+    {
       session,
       paper,
       form: posted
@@ -41,8 +49,9 @@ const renderBallot = (
         ],
       ]),
       ...overrides,
-    }) as { toString: () => string }
-  ).toString();
+    },
+    { language, path, csrfToken: "a nonce", mock: true },
+  );
 
 const captures = (markup: string, pattern: RegExp) =>
   [...markup.matchAll(pattern)].map(([, group]) => group);
@@ -150,13 +159,10 @@ describe("the ballot page with sixty nominees", () => {
       }),
     );
     const paper = buildBallotPaper(aSession({}, { candidates }), aVoter(1), 1);
-    const pageContext = {
-      path: `/ballot/${"aB3-_xY9z".repeat(5).slice(0, 43)}`,
-      nonce: createCsrfToken(""),
-    };
+    const path = `/ballot/${"aB3-_xY9z".repeat(5).slice(0, 43)}`;
     for (const language of ["vi", "en"] as const) {
       const page = renderBallot(language, {
-        pageContext: { ...pageContext, language, mock: true },
+        path,
         paper,
         histories,
       });

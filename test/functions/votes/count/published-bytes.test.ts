@@ -13,6 +13,7 @@ import { getReceiptStatus } from "../../../../functions/votes/receipts/receipts.
 import type { Ballot } from "../../../../schemas/ballots/ballot.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import { announceInOrder, sampleCastOrder } from "../announced-in-order.ts";
+import { renderPage } from "../../../support/render-component.tsx";
 
 const pageContext = { language: "vi" as const, path: "/", csrfToken: "nonce", mock: true };
 const reader = { person: { id: "desk", name: "Bàn", email: "desk@vca.example" }, seats: [] };
@@ -31,25 +32,23 @@ const fairnessOutputs = async (session: Session) => {
     sessionsOmitted: false,
   });
   expect(report.comparisons.length).toBeGreaterThan(0);
-  const page = FairnessReportPage({
-    pageContext: { ...pageContext, viewer: reader },
-    report,
-    years: [2022],
-  });
-  return [
-    await writeWorkbook(buildFairnessWorkbook(report, today, "vi")),
-    String(await page),
-  ] as const;
+  const page = renderPage(
+    FairnessReportPage,
+    {
+      report,
+      years: [2022],
+    },
+    { ...pageContext, viewer: reader },
+  );
+  return [await writeWorkbook(buildFairnessWorkbook(report, today, "vi")), page] as const;
 };
 
 const receiptPages = (session: Session) =>
-  Promise.all(
-    [...sampleCastOrder.ballots.map(({ receipt }) => receipt)].sort().map(async (receipt) => {
-      const result = getReceiptStatus(session, [1], (id) => deriveEntryCode(receipt, id));
-      if (result.status === "unknown") throw new Error("no standing");
-      return String(await ReceiptStatusPage({ pageContext, session, result }));
-    }),
-  );
+  [...sampleCastOrder.ballots.map(({ receipt }) => receipt)].sort().map((receipt) => {
+    const result = getReceiptStatus(session, [1], (id) => deriveEntryCode(receipt, id));
+    if (result.status === "unknown") throw new Error("no standing");
+    return renderPage(ReceiptStatusPage, { session, result }, pageContext);
+  });
 
 // Freezes the clock, because a workbook records its creation time.
 beforeAll(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.parse(`${today}T00:00:00Z`) }));
@@ -58,22 +57,19 @@ afterAll(() => void vi.useRealTimers());
 /** Returns the digests of everything published for an announced session. */
 const publishedDigests = async (cast: readonly Ballot[], markers: readonly string[]) => {
   const { announced, minutes } = await announceInOrder(cast, markers);
-  const page = SessionPage({
-    pageContext: { ...pageContext, viewer: reader },
-    session: announced,
-    seasonName: "Năm 2022",
-    openedBy: "Bàn",
-    box: undefined,
-    displayState: "announced",
-  });
+  const page = renderPage(
+    SessionPage,
+    {
+      session: announced,
+      seasonName: "Năm 2022",
+      openedBy: "Bàn",
+      box: undefined,
+      displayState: "announced",
+    },
+    { ...pageContext, viewer: reader },
+  );
   const [sheet, fairness] = await fairnessOutputs(announced);
-  const outputs = [
-    await drawMinutes(minutes),
-    sheet,
-    String(await page),
-    fairness,
-    ...(await receiptPages(announced)),
-  ];
+  const outputs = [await drawMinutes(minutes), sheet, page, fairness, ...receiptPages(announced)];
   return outputs.map((bytes) => sha256Hex(Buffer.from(bytes).toString("base64")));
 };
 
