@@ -23,6 +23,8 @@ export type RegistryImportCounts = z.infer<typeof RegistryImportCounts>;
 /** The records of one cooperative that a spreadsheet import writes together. */
 export const RegistryImportChange = z.object({
   organisations: z.array(Organisation),
+  /** The import creates these organisations, so they have no stored facts to keep. */
+  isNew: z.boolean().optional(),
   people: z.array(Person),
   roles: z.array(PersonRole),
   clusters: z.array(Cluster).optional(),

@@ -69,10 +69,10 @@ export type SheetRow = Readonly<Record<SheetColumn, string>> & {
 /** Reads the records of the cooperatives spreadsheet as single lines of text. */
 export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): SheetRow[] =>
   rows.map(({ text, cell, at }) => {
-    const read = (column: SheetColumn): string => Line.parse(text(column));
+    const read = (column: SheetColumn): string => toLine(text(column));
     // People list several officers on separate lines of one cell.
     const readList = (column: SheetColumn): string =>
-      Line.parse(text(column).replaceAll(/;? *[\r\n]+/gu, "; "));
+      toLine(text(column).replaceAll(/;? *[\r\n]+/gu, "; "));
     return {
       id: read("id"),
       kind: read("kind"),
@@ -89,6 +89,9 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
       at,
     };
   });
+
+/** About half of a list's cells are empty, and cleaning one takes a dozen regular expressions. */
+const toLine = (text: string): string => (text === "" ? "" : Line.parse(text));
 
 const dateParts = /\d+|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec/giu;
 

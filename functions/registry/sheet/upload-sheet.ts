@@ -135,9 +135,10 @@ const validateAndStage = async (
   for (const person of others) people.set(person.email.toLowerCase(), person);
   const officeHolders = await deps.registry.listNonOfficerHolders(today);
   // Sequential ids, because adjacent rows are stored together and are written faster.
+  const idPrefix = hasher(id).slice(0, 10);
   const idSequence = (kind: "o" | "p") => {
     let last = 0;
-    return () => `${kind}-${hasher(id).slice(0, 10)}${String((last += 1)).padStart(6, "0")}`;
+    return () => `${kind}-${idPrefix}${String((last += 1)).padStart(6, "0")}`;
   };
   const { wrong, changes } = validateSheet(rows, {
     officeHolderIds: new Set(officeHolders.map(({ person }) => person.id)),
@@ -202,10 +203,11 @@ const validateAndStage = async (
 };
 
 const toSheetChange = (
-  { organisation, people, officers }: RowChange,
+  { organisation, effect, people, officers }: RowChange,
   mailContext: { readonly day: string; readonly publicUrl: string } | undefined,
 ): RegistryImportChange => ({
   organisations: [organisation],
+  isNew: effect === "added",
   people: [...people],
   roles: officers.map(({ role }) => role),
   mails: officers.flatMap(({ person }) =>

@@ -111,7 +111,7 @@ export const buildUnitNameWrites = (organisation: Organisation): Put[] => {
   if (!isListedOrganisation(organisation)) return [];
   const fields = { id, name: normaliseUnitName(name), registrationNumber, from, until };
   const nameKeys = {
-    placePK: indexPartitions.placeOfUnitName(province, normaliseUnitName(name)),
+    placePK: indexPartitions.placeOfUnitName(province, fields.name),
     placeSK: id,
   };
   const number = normaliseRegistrationNumber(registrationNumber ?? "");

@@ -9,10 +9,10 @@ import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { keepFormerFacts } from "./edited-rows.ts";
-import { buildRegistryWrites, buildPersonWrites } from "./registry-writes.ts";
+import { buildRegistryWrites } from "./registry-writes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { isMiddleNameWrite } from "../nominations/name-index.ts";
+import { buildMiddleNameWrites, isMiddleNameWrite } from "../nominations/name-index.ts";
 
 /**
  * One transaction of a spreadsheet import: its pending changes, or a flag that they were written.
@@ -46,11 +46,12 @@ export const buildSheetPartWrites = (
   let capacity = 0;
   for (const change of changes) {
     const { organisations, people, roles, mails, clusters = [] } = change;
-    // An organisation also writes its name row. A seat also writes the person's and the
-    // organisation's seat lists.
+    // An organisation also writes its name row, a person the rows of middle names, and a seat the
+    // person's and the organisation's seat lists.
     const size =
       2 * organisations.length +
-      people.flatMap(buildPersonWrites).length +
+      people.length +
+      people.flatMap(buildMiddleNameWrites).length +
       3 * roles.length +
       mails.length +
       clusters.length;
@@ -113,7 +114,6 @@ const applyPart = async (
   const text = inflateRawSync(Buffer.from(changes, "base64")).toString();
   const partChanges = z.array(RegistryImportChange).parse(JSON.parse(text));
   const rows = {
-    organisations: partChanges.flatMap(({ organisations }) => organisations),
     people: partChanges.flatMap(({ people }) => people),
     roles: partChanges.flatMap(({ roles }) => roles),
     clusters: partChanges.flatMap(({ clusters = [] }) => clusters),
@@ -122,12 +122,11 @@ const applyPart = async (
     pastAwards: [],
   };
   const mails = partChanges.flatMap((change) => change.mails);
+  const added = partChanges.flatMap((change) => (change.isNew ? change.organisations : []));
+  const edited = partChanges.flatMap((change) => (change.isNew ? [] : change.organisations));
   // A spreadsheet adds people but renames none.
-  const { organisations } = await keepFormerFacts(
-    table,
-    { organisations: rows.organisations },
-    committedAt,
-  );
+  const kept = await keepFormerFacts(table, { organisations: edited }, committedAt);
+  const organisations = [...added, ...kept.organisations];
   const all = [...buildRegistryWrites({ ...rows, organisations }), ...buildOutboxWrites(mails, at)];
   // An earlier release filled its parts without counting the rows of middle names. Those go first.
   const early = all.length > maxWritesPerPart ? all.filter(isMiddleNameWrite) : [];
