@@ -14,6 +14,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { type Reply } from "../../platform/reply.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { UnitNamePart } from "../../ports/registry/registry.ts";
 import { lateAdmissionMail } from "../pledge.mails.ts";
 import { lateAdmissionMessages } from "./late.messages.ts";
 import { LateAdmissionPage, lateAdmissionForm } from "./late.page.tsx";
@@ -29,10 +30,12 @@ type AdmitLateDeps = DepsFrom<typeof dependencies>;
 export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest): Promise<Reply> {
   const { pageContext, viewer, params, query, form } = request;
   const { registry, clock } = deps;
-  const search = readSearchTerm(request.method === "POST" ? form : query);
+  const fields = request.method === "POST" ? form : query;
+  const search = readSearchTerm(fields);
+  const where = fields.has("anywhere") ? "anywhere" : "end";
   const [years, searchResult] = await Promise.all([
     registry.listCampaignYears(),
-    searchUnits(deps, search),
+    searchUnits(deps, search, where),
   ]);
   const { found } = searchResult;
   const year = years.find(({ id }) => id === params["campaign"]);
@@ -40,7 +43,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest): 
   return serveForm(request, {
     form: lateAdmissionForm(pageContext.language, found),
     defaults: { unit: found.length === 1 ? found[0]?.id : undefined },
-    render: (state) => LateAdmissionPage({ year, search, ...searchResult, form: state }),
+    render: (state) => LateAdmissionPage({ year, search, where, ...searchResult, form: state }),
     save: async (values) => {
       const { errors } = lateAdmissionMessages[pageContext.language];
       const unit = found.find(({ id }) => id === values.unit);
@@ -80,11 +83,12 @@ const readSearchTerm = (fields: URLSearchParams): string =>
 const searchUnits = async (
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   search: string,
+  where: UnitNamePart,
 ): Promise<{ readonly found: readonly Organisation[]; readonly more: boolean }> => {
   if (search === "") return { found: [], more: false };
   const today = toLocalDate(clock.now());
   const [officers, alliances] = await Promise.all([
-    registry.searchOfficers(search, today),
+    registry.searchOfficers(search, today, where),
     registry.listAlliances(),
   ]);
   const ids = [...new Set(officers.holders.map(({ role }) => role.organisationId))];

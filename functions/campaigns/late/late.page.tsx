@@ -35,6 +35,7 @@ export const lateAdmissionForm = (language: Language, found: readonly Organisati
 type Props = {
   readonly year: CampaignYear;
   readonly search: string;
+  readonly where: "end" | "anywhere";
   readonly found: readonly Organisation[];
   /** True if the search has further matches that were not loaded. */
   readonly more: boolean;
@@ -45,7 +46,7 @@ type Props = {
  * Renders the unit search and the form that admits a unit after the deadline, with a reason shown
  * to other users.
  */
-export const LateAdmissionPage = ({ year, search, found, more, form }: Props) => {
+export const LateAdmissionPage = ({ year, search, where, found, more, form }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = lateAdmissionMessages[language];
@@ -68,11 +69,18 @@ export const LateAdmissionPage = ({ year, search, found, more, form }: Props) =>
       {search !== "" && (more || found.length === 0) && (
         <p role="status">{more ? messages.more : messages.none}</p>
       )}
+      {search !== "" && where === "end" && (
+        <p>
+          <a href={`${pagePathname(pageContext)}?q=${encodeURIComponent(search)}&anywhere=yes`}>
+            {messages.anywhere}
+          </a>
+        </p>
+      )}
       {found.length > 0 && (
         <ConfirmStep
           action={pagePathname(pageContext)}
           submitLabel={messages.act}
-          values={{ q: search }}
+          values={{ q: search, ...(where === "anywhere" && { anywhere: "yes" }) }}
           back={back}
         >
           <FormFields form={form} />

@@ -43,6 +43,12 @@ type RegistryEditContext = Omit<NewSeatEvent, "at"> & {
 };
 
 /**
+ * Where a search looks in a unit's name. Only the end is indexed: `anywhere` costs one query per
+ * province, so a page uses it only when the user asks.
+ */
+export type UnitNamePart = "end" | "anywhere";
+
+/**
  * Stores master data: organisations, people, seats, clusters and seasons. Methods that take a `day`
  * return what is in force on that day.
  */
@@ -103,11 +109,12 @@ export type Registry = PledgeStore & {
   readonly searchOfficers: (
     name: string,
     day: LocalDate,
+    where?: UnitNamePart,
   ) => Promise<{ readonly holders: readonly SeatHolder[]; readonly hasMore: boolean }>;
-  /** Searches all provinces for the first few matches. `anywhere` costs one query per province. */
+  /** Searches all provinces for the first few matches. */
   readonly searchAllUnits: (
     name: string,
-    where: "end" | "anywhere",
+    where: UnitNamePart,
   ) => Promise<{ readonly units: readonly Organisation[]; readonly hasMore: boolean }>;
   /** Lists at most `limit` seats of a role, including past and future ones. */
   readonly listFirstSeatsByRole: (role: RoleName, limit: number) => Promise<readonly PersonRole[]>;

@@ -79,7 +79,9 @@ const FoundUnits = ({ search, units, hasMore, isByEnd, alliances }: FormProps & 
       <h2 id="units">{messages.units}</h2>
       {items.length > 0 && <LinkList items={items} />}
       {hasMore && <p role="status">{messages.moreUnits}</p>}
-      {items.length === 0 && !hasMore && <p class="empty">{messages.noUnits}</p>}
+      {items.length === 0 && !hasMore && (
+        <p class="empty">{isByEnd ? messages.noUnitsByEnd : messages.noUnits}</p>
+      )}
       {isByEnd && (
         <p>
           <a href={`${routes.registry()}?q=${encodeURIComponent(search)}&anywhere=yes#units`}>

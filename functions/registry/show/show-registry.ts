@@ -1,13 +1,13 @@
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
-import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findSecondApprovers } from "../proposals/second-approval.ts";
 import { loadCalendar } from "./load-calendar.ts";
@@ -43,15 +43,11 @@ const showSearchResults = async (
   day: LocalDate,
 ): Promise<Reply> => {
   const filter = readRoleFilter(query);
-  const [{ roles, hasMoreRoles, alliances }, byEnd] = await Promise.all([
-    loadRoles(registry, filter, day),
-    filter.role === "" ? registry.searchAllUnits(filter.search, "end") : undefined,
+  const where = query.has("anywhere") ? "anywhere" : "end";
+  const [{ roles, hasMoreRoles, alliances }, found] = await Promise.all([
+    loadRoles(registry, filter, day, where),
+    filter.role === "" ? registry.searchAllUnits(filter.search, where) : undefined,
   ]);
-  const hasMatch =
-    byEnd?.units.length !== 0 || roles.some(({ person }) => matchesSearch(person, filter.search));
-  const isByEnd = hasMatch && !query.has("anywhere");
-  const found =
-    byEnd && !isByEnd ? await registry.searchAllUnits(filter.search, "anywhere") : byEnd;
   return htmlReply(pageContext, RegistrySearchPage, {
     filter,
     roles: selectListPage(roles, query),
@@ -59,7 +55,7 @@ const showSearchResults = async (
     unitSearch: found && {
       units: found.units.filter((unit) => isListedOrganisation(unit) && isInForce(unit, day)),
       hasMore: found.hasMore,
-      isByEnd,
+      isByEnd: where === "end",
       alliances: alliances.filter((alliance) => isInForce(alliance, day)),
     },
   });
@@ -82,6 +78,12 @@ const showStartPage = async (
     ]);
     return { year, clusters, previousClusters, isCurrentYear: year === currentYear };
   };
+  // Prefetch, so that the campaigns and the proposals' people are read in one batch.
+  await Promise.all([
+    registry.listSeasons(),
+    registry.listCampaignYears(),
+    deps.seatChanges.listPending(),
+  ]);
   const [calendar, ofYear, proposals, seats, alliances, regulations, legalChanges, officers] =
     await Promise.all([
       loadCalendar(registry),
@@ -90,7 +92,7 @@ const showStartPage = async (
       registry.listNonOfficerSeats(day),
       registry.listAlliances(),
       registry.listRegulations(),
-      registry.listLegalChanges(),
+      withRecentReads(deps.clock, registry.listLegalChanges),
       showsSetup ? loadOfficerUnits(registry, day) : undefined,
     ]);
   const facts = { ...calendar, ...ofYear, day, seats, alliances };

@@ -164,7 +164,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     },
     listNonOfficerSeats,
     listNonOfficerHolders: async (day) => attachPeople(await listNonOfficerSeats(day)),
-    searchOfficers: async (name, day) => {
+    searchOfficers: async (name, day, where = "end") => {
       const emailMatch = name.includes("@") ? await findPersonByEmail(name.trim()) : undefined;
       const {
         seats,
@@ -172,7 +172,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
         more: hasMore,
       } = emailMatch
         ? { seats: await listSeatsByPerson(emailMatch.id, day), people: [emailMatch], more: false }
-        : await searchSeatsByName(table, name);
+        : await searchSeatsByName(table, name, where);
       const officers = seats.filter((entry) => entry.role === "officer" && isInForce(entry, day));
       const uniqueSeats = [
         ...new Map(officers.map((entry) => [canonicalJson(entry), entry])).values(),

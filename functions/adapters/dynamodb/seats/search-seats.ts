@@ -1,4 +1,3 @@
-import type * as z from "zod";
 import { Organisation, Person, UnitName } from "../../../../schemas/registry/registry.ts";
 import { compareUnitNames } from "../../../../schemas/values/name-order.ts";
 import {
@@ -7,6 +6,7 @@ import {
 } from "../../../../schemas/values/normalise-text.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Page } from "../../../ports/paging.ts";
+import type { UnitNamePart } from "../../../ports/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import {
@@ -32,15 +32,14 @@ const projection = ["id", "name", "email"];
 type Found<Item> = { readonly items: readonly Item[]; readonly hasMore: boolean };
 
 /** Finds all seats, including past ones, of the people and units that match a search. */
-export async function searchSeatsByName(table: WorkTable, name: string) {
-  const [byMiddle, ...byEnd] = await Promise.all([
+export async function searchSeatsByName(table: WorkTable, name: string, where: UnitNamePart) {
+  const [byMiddle, byEnd, units] = await Promise.all([
     findPeopleByMiddleName(table, name),
-    findFirst(table, Person, buildNameQuery("PEOPLE", name)),
-    findFirst(table, Organisation.pick({ id: true }), buildNameQuery("UNITS", name)),
+    findFirstPeople(table, buildNameQuery("PEOPLE", name)),
+    where === "end" ? findUnitsByEnd(table, name) : findUnitsByWords(table, name),
   ]);
-  const [byEdge, units] = byEnd.some(({ items }) => items.length > 0)
-    ? byEnd
-    : await Promise.all([findPeopleByWords(table, name), findUnitsByWords(table, name)]);
+  const hasMatch = byEnd.items.length > 0 || (where === "end" && units.items.length > 0);
+  const byEdge = hasMatch ? byEnd : await findPeopleByWords(table, name);
   const others = byMiddle.items.filter(({ id }) => !byEdge.items.some((one) => one.id === id));
   const people = {
     items: [...byEdge.items, ...others],
@@ -57,11 +56,10 @@ export async function searchSeatsByName(table: WorkTable, name: string) {
 const maxUnits = 10;
 
 /** Finds the first few organisations whose name ends with the text, or has its words anywhere. */
-export async function searchUnitsByName(table: WorkTable, name: string, where: "end" | "anywhere") {
+export async function searchUnitsByName(table: WorkTable, name: string, where: UnitNamePart) {
   if (where === "end") {
-    const query = buildNameQuery("UNITS", name);
-    const units = query ? await table.queryAll(Organisation, query, maxUnits + 1) : [];
-    return { units: units.slice(0, maxUnits), hasMore: units.length > maxUnits };
+    const { items } = await findUnitsByEnd(table, name);
+    return { units: items.slice(0, maxUnits), hasMore: items.length > maxUnits };
   }
   const { items, hasMore } = await findUnitsByWords(table, name);
   const firstKeys = items.slice(0, maxUnits).map(({ id }) => keys.organisation(id));
@@ -72,12 +70,18 @@ export async function searchUnitsByName(table: WorkTable, name: string, where: "
   };
 }
 
-async function findFirst<Schema extends z.ZodType>(
+/** The searches for seats and for units share this query through the request cache. */
+async function findUnitsByEnd(table: WorkTable, search: string): Promise<Found<Organisation>> {
+  const query = buildNameQuery("UNITS", search);
+  const items = query ? await table.queryAll(Organisation, query, maxMatches + 1) : [];
+  return { items, hasMore: false };
+}
+
+async function findFirstPeople(
   table: WorkTable,
-  schema: Schema,
   query: Parameters<WorkTable["query"]>[1] | undefined,
-): Promise<Found<z.output<Schema>>> {
-  const items = query ? await table.queryAll(schema, { ...query, projection }, maxMatches + 1) : [];
+): Promise<Found<Person>> {
+  const items = query ? await table.queryAll(Person, { ...query, projection }, maxMatches + 1) : [];
   return { items, hasMore: false };
 }
 
@@ -98,7 +102,7 @@ async function findPeopleByMiddleName(table: WorkTable, search: string): Promise
 
 /** Finds people by the start of their name, or else by its words in any order. */
 async function findPeopleByWords(table: WorkTable, search: string): Promise<Found<Person>> {
-  const byStart = await findFirst(table, Person, buildNameStartQuery(search));
+  const byStart = await findFirstPeople(table, buildNameStartQuery(search));
   if (byStart.items.length > 0) return byStart;
   const words = [...new Set(normalisePersonForSearch(search).split(" "))].slice(-maxTriedWords);
   const pages = await mapInBatches(

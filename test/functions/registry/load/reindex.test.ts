@@ -76,7 +76,7 @@ it("a name and a number indexed by the earlier spelling rules are found in any s
         day,
       )
     )[0]?.id,
-    (await searchSeatsByName(table, "Bà H'Nhung")).people[0]?.id,
+    (await searchSeatsByName(table, "Bà H'Nhung", "end")).people[0]?.id,
   ];
   expect(await find()).toEqual([undefined, undefined, undefined]);
   await deps.importRegistryFile(RegistryFile.parse({}));

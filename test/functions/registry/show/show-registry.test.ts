@@ -88,11 +88,17 @@ describe("the registry's pages", () => {
       RegistryFile.parse({ people: [person], roles: [{ ...role, from: "2020-01-01" }] }),
     );
     for (const search of ["dan len", "Hợp tác xã Quý Anh", "anh quí", "đan le"]) {
-      expect(await textsOf(`/registry?q=${search}`, ".tasks a"), search).toEqual([
+      expect(await textsOf(`/registry?q=${search}&anywhere=yes`, ".tasks a"), search).toEqual([
         "HTX đan len Quý Anh",
       ]);
     }
-    for (const search of ["h'nhung", "Bà H'Nhung Niê", "kdam h'nhung", "nie kdam", "dan len"]) {
+    for (const search of [
+      "h'nhung",
+      "Bà H'Nhung Niê",
+      "kdam h'nhung",
+      "nie kdam",
+      "dan len&anywhere",
+    ]) {
       expect(await textsOf(`/registry?q=${search}`, "tbody tr"), search).toContainEqual(
         expect.stringContaining(person.name),
       );
@@ -111,6 +117,7 @@ describe("the registry's pages", () => {
       unit.name,
       other.name,
     ]);
+    expect(await textsOf("/registry?q=dan len", "a[href*=anywhere]")).toHaveLength(1);
   });
 
   it("page through all role holders, keeping the filter", async () => {
