@@ -40,8 +40,8 @@ type ListingDeps = Pick<Deps, "nominations" | "sessions">;
  * for the next session.
  */
 const maxNomineesPerSession = { cluster: 250, council: 500 } as const;
-/** A cluster's list, with room for nominations that are already in another session. */
-const queuePageSize = 350;
+/** Rows read beyond those missing from a list, since some may be in another session or cluster. */
+const spareRows = 30;
 
 export function loadWaitingList(
   deps: ListingDeps,
@@ -152,11 +152,12 @@ const buildWaitingList = async (
   const queues = clusterIds.map(async (clusterId) => {
     const found: ListedNomination[] = [];
     let cursor: string | undefined;
+    let wanted: number = limit;
     do {
       const page = await nominations.listByStage(seasonId, voteStageForBody(body), {
         clusterId,
         cursor,
-        limit: queuePageSize,
+        limit: wanted - found.length + spareRows,
       });
       found.push(
         ...page.items.filter(
@@ -167,7 +168,8 @@ const buildWaitingList = async (
       );
       cursor = page.next;
       if (cursor === undefined) break;
-    } while (found.length < limit || found.length < limit + (await titlesPromise).size);
+      wanted = limit + (await titlesPromise).size;
+    } while (found.length < wanted);
     return found;
   });
   const [titleByNomination, ...all] = await Promise.all([titlesPromise, ...queues]);
