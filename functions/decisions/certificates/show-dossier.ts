@@ -17,9 +17,11 @@ export async function showDossier(
   const { viewer, params, pageContext } = request;
   const { id, ending, decisionId } = await loadReadableNomination(deps, viewer, params["id"]);
   const query = { decisionId, only: id, isMock: pageContext.mock };
-  const certificate = ending === "decided" ? await loadCertificates(deps, query) : undefined;
-  const award = certificate && { certificate, code: deps.drawCode(certificate.verifyUrl) };
-  return showNomination(deps, request, award);
+  const loadAward = async () => {
+    const certificate = ending === "decided" ? await loadCertificates(deps, query) : undefined;
+    return certificate && { certificate, code: deps.drawCode(certificate.verifyUrl) };
+  };
+  return showNomination(deps, request, loadAward);
 }
 
 export const handler = page({

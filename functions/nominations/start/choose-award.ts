@@ -12,6 +12,7 @@ import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Registry } from "../../ports/registry/registry.ts";
 import { ChooseAwardPage } from "./choose-award.page.tsx";
@@ -35,12 +36,12 @@ export const chooseAward = async (
   const [organisations, national, legalChanges] = await Promise.all([
     loadOwners(registry, seats, unit),
     registry.listSeasons(),
-    registry.listLegalChanges(),
+    withRecentReads(clock, registry.listLegalChanges),
     // Prefetched for the pledge lookup.
     registry.listCampaignYears(),
   ]);
   const [owners, campaigns] = await Promise.all([
-    placeOwners(deps, organisations),
+    withRecentReads(clock, () => placeOwners(deps, organisations)),
     registry.findCampaignsForSeasons(national),
   ]);
   const allianceIds = new Set(owners.flatMap(({ allianceId }) => allianceId ?? []));

@@ -31,7 +31,7 @@ export const statusProviders = [
 export async function showNomination(
   deps: DepsFrom<typeof statusProviders>,
   { viewer, params, pageContext, query }: SignedInRequest,
-  award?: NominationView["award"],
+  loadAward?: () => Promise<NominationView["award"]>,
 ): Promise<Reply> {
   const stored = await loadReadableNomination(deps, viewer, params["id"]);
   const { state, decisionId } = stored;
@@ -41,9 +41,10 @@ export async function showNomination(
       : undefined;
   const nomination = withAwaitedSeat(stored, decision, deps.clock.now());
   const pendingStatus = loadStatusOf(deps, viewer, nomination, pageContext.language);
-  const [status, trace] = await Promise.all([
+  const [status, trace, award] = await Promise.all([
     pendingStatus,
     loadTrace(deps, viewer, stored, pendingStatus),
+    loadAward?.(),
   ]);
   const desk = findDeskSeat(viewer) !== undefined;
   const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
