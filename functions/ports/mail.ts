@@ -56,10 +56,18 @@ export type MailRecordStore = {
   /** Lists the emails about a nomination, session or decision. */
   readonly listBySubject: (subjectId: Id) => Promise<MailRecord[]>;
   /**
-   * Lists the emails that bounced or had no eligible recipient, and the first page of `listDelayed`.
+   * Lists the emails that bounced, and the first page of `listDelayed`.
    * A bounce stays listed until `resolveBounces` finds a later successful delivery.
    */
   readonly listUndelivered: (now: Instant) => Promise<UndeliveredMails>;
+  /** `listUndelivered` for a page: only the first page of `listFailed`, and whether there is more. */
+  readonly listLatestUndelivered: (
+    now: Instant,
+  ) => Promise<{ readonly undelivered: UndeliveredMails; readonly isCut: boolean }>;
+  /** Lists one page of the emails that bounced, newest first. */
+  readonly listFailed: (
+    cursor?: string,
+  ) => Promise<Page<Pick<MailRecord, "failure" | "name" | "state">>>;
   /** Lists the emails that have been queued for over an hour, oldest first. */
   readonly listDelayed: (now: Instant, cursor?: string) => Promise<Page<Pick<MailRecord, "name">>>;
   /** Returns when the oldest queued email was due. That may be in the future. */

@@ -18,6 +18,8 @@ import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { slicePage } from "../../functions/platform/pure/slice-page.ts";
 import type { Reply } from "../../functions/platform/reply.ts";
 import { showSeatLog } from "../../functions/registry/log/show-seat-log.ts";
+import { buildStall } from "../../functions/work/stalls/stall.rules.ts";
+import { formatStallReason } from "../../functions/work/stalls/stalls.messages.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import { addSeconds } from "../../schemas/values/dates.ts";
 import { aSignedInRequest } from "../support/a-request.ts";
@@ -104,20 +106,20 @@ describe("the desk's alerts", () => {
     name: `Người nhận ${number}`,
   });
   const mail = { kind: "reminder" as const, subject: "Nhắc việc", about: [] };
+  const objection = (number: number) =>
+    buildObjectionWrite({
+      nominationId: anId("n", number),
+      number: 1,
+      name: "Y Lan",
+      email: "lan@kon-tum.example",
+      text: "Số liệu chưa đúng.",
+      nominee: `HTX số ${number}`,
+      at: earlier(number),
+    });
 
   it("include every objection and every failed email, beyond 300", async () => {
     await write([
-      ...numbers(310).map((number) =>
-        buildObjectionWrite({
-          nominationId: anId("n", number),
-          number: 1,
-          name: "Y Lan",
-          email: "lan@kon-tum.example",
-          text: "Số liệu chưa đúng.",
-          nominee: `HTX số ${number}`,
-          at: earlier(number),
-        }),
-      ),
+      ...numbers(310).map(objection),
       ...numbers(25).map((number) => ({
         put: buildMailItem({
           ...mail,
@@ -131,6 +133,52 @@ describe("the desk's alerts", () => {
     ]);
     expect(await readDesk("objections", /HTX số \d+/gu)).toEqual({ pages: 7, items: 310 });
     expect(await readDesk("failures", /Người nhận \d+/gu)).toEqual({ pages: 2, items: 25 });
+  });
+
+  const bounce = (number: number) => ({
+    put: buildMailItem({
+      ...mail,
+      ...recipient(number),
+      id: `bounced-mail-${number}`,
+      at: earlier(number),
+      state: "bounced",
+    }),
+  });
+
+  it("name everyone whose email bounced, beyond those that the rows know of", async () => {
+    await write(numbers(230).map((number) => bounce(number)));
+    expect(await readDesk("failed", /Người nhận \d+/gu)).toEqual({ pages: 3, items: 230 });
+  });
+
+  it("keep a dossier stalled whose bounce is older than those that the rows know of", async () => {
+    const nomination = await deps.nominate();
+    const stall = buildStall(nomination, "unreached", earlier(0), { names: ["Y Lan"] });
+    await deps.stalls.saveMany([{ nominationId: nomination.id, stall }]);
+    const reason = new RegExp(formatStallReason(stall, "vi"), "gu");
+    expect((await readDesk("failed", reason)).items).toBe(0);
+    await write(numbers(101).map((number) => bounce(number)));
+    expect((await readDesk("failed", reason)).items).toBe(1);
+  });
+
+  it("include the notices and the objections when the notices fill a page", async () => {
+    for (const number of numbers(60)) {
+      const missed = { seasonId: `season-${number}`, due: earlier(number), nominationIds: [] };
+      await deps.stalls.saveMissedDrafts(missed);
+    }
+    await write(numbers(2).map(objection));
+    expect(await deps.stalls.listMissedDrafts()).toHaveLength(60);
+    expect(await readDesk("objections", /HTX số \d+/gu)).toEqual({ pages: 1, items: 2 });
+  });
+
+  it("start a list again for the cursor of another in the same partition", async () => {
+    await write(numbers(101).flatMap((number) => [bounce(number), objection(number)]));
+    const mailRecords = dynamoMailRecords(table());
+    const failed = await mailRecords.listFailed();
+    const objections = await deps.taskSources.listOpenObjections();
+    expect((await mailRecords.listFailed(objections.next)).items).toEqual(failed.items);
+    expect((await deps.taskSources.listOpenObjections(failed.next)).items).toEqual(
+      objections.items,
+    );
   });
 
   it("name everyone whose email waits in a long backlog", async () => {

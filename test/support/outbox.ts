@@ -70,16 +70,20 @@ export const fakeOutbox = (
     listUndelivered: () => {
       const records = mails.map(recordOf);
       const undelivered = records.filter(
-        ({ state, kind, personId }, index) =>
-          kind === "review-recused" ||
-          (state === "bounced" &&
-            !records.some(
-              (other, otherIndex) =>
-                otherIndex > index && other.personId === personId && other.state === "sent",
-            )),
+        ({ state, personId }, index) =>
+          state === "bounced" &&
+          !records.some(
+            (other, otherIndex) =>
+              otherIndex > index && other.personId === personId && other.state === "sent",
+          ),
       );
       return Promise.resolve(Map.groupBy(undelivered, ({ about }) => about[0] ?? ""));
     },
+    listLatestUndelivered: async (now) => ({
+      undelivered: await mailRecords.listUndelivered(now),
+      isCut: false,
+    }),
+    listFailed: () => Promise.resolve({ items: [] }),
     listDelayed: () => Promise.resolve({ items: [] }),
     findOldestUnsentTime: () => Promise.resolve(undefined),
     resolveBounces: () => Promise.resolve(),

@@ -50,7 +50,7 @@ export const indexPartitions = {
     `QUEUE#${seasonId}#${stage}${clusterId === undefined ? "" : `#${clusterId}`}`,
   /** The drafts that a person is writing on behalf of cooperatives. */
   holderOfDrafts: (personId: string) => `WRITER#${personId}`,
-  /** Emails that bounced or had no eligible recipient, followed by unanswered objections. */
+  /** Bounced emails, the desk's notices and unanswered objections. */
   holderOfDeskAlerts: () => "MAILS-IN-VAIN",
   /** The partition of older objections. The registry import migrates them. */
   holderOfLegacyObjections: () => "OBJECTIONS",

@@ -2,7 +2,7 @@ import { type Nomination } from "../../../schemas/nominations/nomination.ts";
 import { Objection } from "../../../schemas/nominations/objection.ts";
 import { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
 import type { NominationStore } from "../../ports/nominations/nominations.ts";
-import { listDeskAlerts } from "./desk/desk-alerts.ts";
+import { objectionsQuery } from "./desk/desk-alerts.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
 import { getCursorAttribute } from "./list-cursor.ts";
@@ -18,8 +18,7 @@ export const createPublicationMethods = (
 ): Pick<NominationStore, "listObjections" | "listOpenObjections" | "listPublished"> => ({
   listObjections: (id) =>
     table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
-  listOpenObjections: async () =>
-    (await listDeskAlerts(table, Objection, "OBJECTION#")).toReversed(),
+  listOpenObjections: () => table.queryAll(Objection, objectionsQuery),
   listPublished: (at, cursor) => {
     // The range moves with the clock, and DynamoDB rejects a start key outside it.
     const after = getCursorAttribute(cursor ?? "", "SK") ?? "";
@@ -60,8 +59,6 @@ export const buildObjectionWrite = (objection: Objection): TableWrite => ({
     ...objection,
     ...(objection.answeredAt === undefined && {
       holderPK: indexPartitions.holderOfDeskAlerts(),
-      // Sorts after every email timestamp, so that undelivered emails cannot push an objection out
-      // of the list.
       holderSK: `OBJECTION#${objection.at}#${objection.nominationId}`,
     }),
   },

@@ -46,9 +46,9 @@ export async function showPendingSignatures(
     return seeOther(`${routes.toSign()}?said=${outcome}`);
   }
   const now = deps.clock.now();
-  const [{ items, next }, undelivered] = await Promise.all([
+  const [{ items, next }, { undelivered }] = await Promise.all([
     deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("after") ?? undefined),
-    deps.mailRecords.listUndelivered(now),
+    deps.mailRecords.listLatestUndelivered(now),
   ]);
   const waiting = items.filter(({ state }) => state === "waiting");
   return htmlReply(pageContext, PendingSignaturesPage, {

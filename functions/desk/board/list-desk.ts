@@ -22,9 +22,9 @@ export async function listDesk(
   cursor?: string,
 ): Promise<Page<DeskRow>> {
   const now = deps.clock.now();
-  const [found, undelivered] = await Promise.all([
+  const [found, { undelivered }] = await Promise.all([
     loadOpenNominations(deps, filter, cursor),
-    deps.mailRecords.listUndelivered(now),
+    deps.mailRecords.listLatestUndelivered(now),
     // Prefetch: building the rows reads these from the request cache.
     deps.registry.listNonOfficerSeats(toLocalDate(now)),
   ]);

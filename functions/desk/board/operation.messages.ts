@@ -7,6 +7,9 @@ export const operationMessages = defineMessages({
       "Thư được giữ lại, không mất, và sẽ gửi khi người vận hành xác nhận đây là hệ thống chính thức. Đến lúc đó, mã đăng nhập cũng không được gửi.",
     delayed: "Nhiều thư đã chờ hơn một giờ mà chưa gửi được",
     delayedNext: "Hệ thống tự gửi lại mỗi giờ, thư cũ trước. Những người sau chưa nhận được thư:",
+    manyFailed: "Nhiều thư không tới nơi",
+    manyFailedNext:
+      "Các dòng bên dưới chỉ ghi những thư gần đây. Những người sau không nhận được thư, mới nhất trước:",
     failed: "Thư không tới nơi vì hộp thư của người nhận",
     failures: {
       temporary: "hộp thư đầy hoặc máy chủ thư không trả lời; dịch vụ thư đã thôi gửi lại",
@@ -22,6 +25,9 @@ export const operationMessages = defineMessages({
     delayed: "Many emails have been waiting for over an hour",
     delayedNext:
       "They are retried every hour, oldest first. These people have not received theirs:",
+    manyFailed: "Many emails were not delivered",
+    manyFailedNext:
+      "The rows below mention only the latest. These people did not receive theirs, newest first:",
     failed: "Emails failed at the recipient's mailbox",
     failures: {
       temporary:

@@ -12,6 +12,13 @@ export type OperationWarnings = {
   readonly silentVotes: readonly SilentVote[];
   readonly undelivered: readonly Pick<MailRecord, "failure" | "name">[];
   readonly failuresCursor?: string | null;
+  /** One page of the failed emails, if there are too many for the rows to show all of them. */
+  readonly failed?:
+    | {
+        readonly items: readonly Pick<MailRecord, "failure" | "name" | "state">[];
+        readonly next?: string;
+      }
+    | undefined;
   /** The outbox's backlog, if it is too long for the rows to show all of it. */
   readonly delayed?:
     | { readonly items: readonly Pick<MailRecord, "name">[]; readonly next?: string }
@@ -23,7 +30,7 @@ const failuresPerPage = 20;
 /** Renders the warnings about a restored copy, silent votes and emails that failed for a known reason. */
 export const OperationNotices = (props: OperationWarnings) => {
   const { language } = usePageContext();
-  const { isHeld, silentVotes, undelivered, delayed } = props;
+  const { isHeld, silentVotes, undelivered, failed, delayed } = props;
   const messages = operationMessages[language];
   const failures = new Set(
     undelivered.flatMap(({ name, failure }) =>
@@ -31,6 +38,9 @@ export const OperationNotices = (props: OperationWarnings) => {
     ),
   );
   const failurePage = slicePage([...failures], failuresPerPage, props.failuresCursor);
+  const bounced = (failed?.items ?? [])
+    .filter(({ state }) => state === "bounced")
+    .map(({ name, failure }) => (failure ? `${name} (${messages.failures[failure]})` : name));
   return (
     <>
       {isHeld && (
@@ -47,6 +57,13 @@ export const OperationNotices = (props: OperationWarnings) => {
             ))}
           </ul>
           <PageLinks next={failurePage.next} parameter="failures" label={messages.failed} />
+        </Notice>
+      )}
+      {failed && (
+        <Notice kind="warning" title={messages.manyFailed}>
+          <p>{messages.manyFailedNext}</p>
+          <p>{[...new Set(bounced)].join(", ")}</p>
+          <PageLinks next={failed.next} parameter="failed" label={messages.manyFailed} />
         </Notice>
       )}
       {delayed && (

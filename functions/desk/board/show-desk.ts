@@ -10,7 +10,7 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { listUnreachedNames } from "../../votes/turnout/unreached.rules.ts";
 import { loadRecordedRows, loadRowsWithStalls } from "./stalled-rows.ts";
 import { isFiltered, parseDeskFilter } from "../actions/desk-filter.rules.ts";
-import { slicePage } from "../../platform/pure/slice-page.ts";
+import { withRecentReads } from "../../platform/request-cache.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
 import { loadOpenNominations } from "./list-desk.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
@@ -26,7 +26,6 @@ import type { Page } from "../../ports/paging.ts";
 import { countListed, countSwept } from "./pipeline.rules.ts";
 
 const decisionsPerPage = 25;
-const objectionsPerPage = 50;
 
 /** Limit on the recorded stalls shown besides those among the listed nominations. */
 const maxStalled = 20;
@@ -66,28 +65,32 @@ export async function showDesk(
     openSessions,
     decisionPage,
     officeSeats,
-    undelivered,
+    { undelivered, isCut: areMailsCut },
+    failed,
     delayed,
-    objections,
+    objectionPage,
     earlierReminders,
     escalations,
   ] = await Promise.all([
     showsOverview ? deps.stalls.listBySeverity(maxStalled, stalledCursor) : undefined,
     loadOpenNominations(deps, filter, cursor),
-    deps.registry.listSeasons(),
+    withRecentReads(deps.clock, deps.registry.listSeasons),
     deps.sessions.listUnfinished("national"),
     showsOverview
       ? deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("decisions") ?? undefined)
       : undefined,
     deps.registry.listNonOfficerSeats(toLocalDate(now)),
-    deps.mailRecords.listUndelivered(now),
+    deps.mailRecords.listLatestUndelivered(now),
+    deps.mailRecords.listFailed(query.get("failed") ?? undefined),
     deps.mailRecords.listDelayed(now, query.get("delayed") ?? undefined),
-    showsOverview ? deps.nominations.listOpenObjections() : [],
+    showsOverview
+      ? deps.taskSources.listOpenObjections(query.get("objections") ?? undefined)
+      : undefined,
     loadRemindersFromQuery(deps, query),
     showsOverview ? deps.stalls.listEscalations() : [],
   ]);
   const openDecisions = decisionPage?.items ?? [];
-  const objectionPage = slicePage(objections, objectionsPerPage, query.get("objections"));
+  const objections = objectionPage?.items ?? [];
   const signers = officeSeats
     .filter((seat) => seatKey(seat) === seatKey(signingSeat))
     .map(({ personId }) => personId);
@@ -97,6 +100,7 @@ export async function showDesk(
     sessions: openSessions,
     decisions: openDecisions,
     undelivered,
+    areMailsCut,
     withReminders: true,
   };
   const [recordedRows, rows, otherWork, pipeline, operation] = await Promise.all([
@@ -128,7 +132,7 @@ export async function showDesk(
     groups: groupStalledRows([...recordedRows, ...(stalledCursor === undefined ? rows : [])]),
     lateWork: listLateWork(otherWork, now),
     hasMoreStalled:
-      objectionPage.next !== undefined ||
+      objectionPage?.next !== undefined ||
       worstStalls?.next !== undefined ||
       (list.next !== undefined && rows.at(-1)?.overdue === true),
     moreStalled:
@@ -144,13 +148,14 @@ export async function showDesk(
     sessions: openSessions,
     decisions: openDecisions,
     nextDecisions: decisionPage?.next,
-    objections: objectionPage.items,
-    nextObjections: objectionPage.next,
+    objections,
+    nextObjections: objectionPage?.next,
     unreached,
     warnings: {
       ...operation,
       undelivered: [...undelivered.values()].flat(),
       failuresCursor: query.get("failures"),
+      failed: areMailsCut ? failed : undefined,
       delayed: delayed.next !== undefined || query.has("delayed") ? delayed : undefined,
     },
     more: list.next === undefined ? undefined : deskUrl(query, list.next),
@@ -173,7 +178,7 @@ async function loadPipeline(
   return swept && { columns: countSwept(swept.totals, now), countedAt: swept.at };
 }
 
-const overviewCursors = ["stalled", "decisions", "objections", "failures", "delayed"];
+const overviewCursors = ["stalled", "decisions", "objections", "failures", "failed", "delayed"];
 
 const deskUrl = (query: URLSearchParams, after: string | undefined): string => {
   const next = new URLSearchParams(query);

@@ -8,6 +8,7 @@ import { buildDeskRows } from "../actions/desk-rows.ts";
 import type { DeskRow } from "../actions/desk.rules.ts";
 import type { WaitDeps, WaitOptions } from "../../work/stalls/load-waits.ts";
 import {
+  type DossierWait,
   isWithinGrace,
   stalledVisit,
   detectStall,
@@ -16,7 +17,8 @@ import {
 
 /** What the rows depend on besides their nominations. */
 type Surroundings = Required<Pick<WaitOptions, "seasons" | "sessions" | "undelivered">> &
-  WaitOptions;
+  WaitOptions &
+  Pick<DossierWait, "areMailsCut">;
 
 /** The hourly sweep has seen every change that is older than this. */
 const recentSeconds = 2 * 3_600;
@@ -43,6 +45,7 @@ export async function loadRowsWithStalls(
     const facts = {
       ...wait,
       events: histories.get(nomination.id),
+      areMailsCut: surroundings.areMailsCut,
       stall: findCurrentStall(stalls, nomination),
     };
     return { ...row, stall: detectStall(facts, deps.clock.now()) };

@@ -82,7 +82,7 @@ export type NominationStore = {
   readonly findDossier: (id: Id, version: number) => Promise<DossierVersion | undefined>;
   /** Lists a nomination's objections, oldest first. */
   readonly listObjections: (id: Id) => Promise<Objection[]>;
-  /** Lists all unanswered objections, oldest first. */
+  /** Lists all unanswered objections, oldest first. Pages use `TaskSources` instead. */
   readonly listOpenObjections: () => Promise<Objection[]>;
   /**
    * Lists one page of the nominations that are published at the given time, those whose publication

@@ -1,5 +1,6 @@
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Page } from "../paging.ts";
 import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
@@ -39,8 +40,8 @@ export type TaskSources = {
   readonly findEarlierAward: (unitId: string, id: Id) => Promise<EarlierAward | undefined>;
   readonly listEarlierAwards: EarlierAwardStore["listByState"];
   readonly listStalls: StallStore["listBySeverity"];
-  /** Lists the latest unanswered objections, oldest first. */
-  readonly listLatestObjections: () => Promise<{ items: Objection[]; hasMore: boolean }>;
+  /** Lists one page of the unanswered objections, oldest first. */
+  readonly listOpenObjections: (cursor?: string) => Promise<Page<Objection>>;
   readonly listMissedDrafts: StallStore["listMissedDrafts"];
   readonly listEscalations: StallStore["listEscalations"];
 };

@@ -42,13 +42,12 @@ export async function showPendingReviews(
   }
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const viewer = await loadLinkRecipient(deps, resolved.link.personId);
-  const [view, { reviews, more }] = await Promise.all([
-    loadHome(deps, viewer, pageContext.language, query),
-    loadPendingWork(
-      deps,
-      viewer.seats.filter(({ role }) => reviewingRoles.includes(role)),
-    ),
-  ]);
+  const view = await loadHome(deps, viewer, pageContext.language, query);
+  // The home page has read all of this into the request cache.
+  const { reviews, more } = await loadPendingWork(
+    deps,
+    viewer.seats.filter(({ role }) => reviewingRoles.includes(role)),
+  );
   const skipped = reviews.find(({ nomination }) => nomination.id === query.get("past"));
   const next =
     skipped &&

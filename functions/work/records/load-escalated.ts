@@ -42,9 +42,9 @@ async function loadWork(
       return decision ? listWork(type, { decision }, now) : [];
     }
     case "objection": {
-      const open = (await nominations.listOpenObjections()).filter(
-        ({ nominationId }) => nominationId === id,
-      );
+      // The oldest escalate first. The page's own list of objections leads to the rest.
+      const { items } = await taskSources.listOpenObjections();
+      const open = items.filter(({ nominationId }) => nominationId === id);
       return groupObjections(open).flatMap((objections) => listWork(type, { objections }, now));
     }
     case "join": {

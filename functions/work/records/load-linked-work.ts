@@ -9,7 +9,7 @@ import { type ListedWork, markCut } from "../task.rules.ts";
 import { selectCurrentLinks } from "./current-links.rules.ts";
 import type { WorkDeps } from "./work-deps.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
-import { loadDossiers } from "./load-dossiers.ts";
+import { type KnownRecords, loadDossiers } from "./load-dossiers.ts";
 import { loadProposalFacts } from "./load-proposal.ts";
 
 /** Each question and each session without a listed link costs a query of its own. */
@@ -20,6 +20,7 @@ export async function loadLinkedWork(
   deps: WorkDeps,
   viewer: Viewer,
   allLinks: readonly Link[],
+  known: KnownRecords = {},
 ): Promise<ListedWork[]> {
   const links = selectCurrentLinks(allLinks, viewer.seats);
   const questions = links
@@ -28,7 +29,7 @@ export async function loadLinkedWork(
   const perLink = links.map(async (link) => {
     const index = questions.indexOf(link);
     if (index >= maxRows.questions) return [];
-    const work = await loadWorkOfLink(deps, link);
+    const work = await loadWorkOfLink(deps, link, known);
     return markCut(work, index >= 0 && questions.length > maxRows.questions);
   });
   const linked = (await Promise.all(perLink)).flat();
@@ -46,6 +47,7 @@ export async function loadLinkedWork(
 export async function loadWorkOfLink(
   deps: WorkDeps,
   link: WorkRecords["link"]["link"],
+  known: KnownRecords = {},
 ): Promise<Work[]> {
   const { nominations, registry, taskSources } = deps;
   const { purpose, subjectId, email, role, organisationId } = link;
@@ -74,7 +76,7 @@ export async function loadWorkOfLink(
     purpose === "question" || purpose === "office" ? nominations.listEvents(subjectId) : [],
   ]);
   if (!nomination) return [];
-  const [draft] = nomination.state === "draft" ? await loadDossiers(deps, [nomination]) : [];
+  const [draft] = nomination.state === "draft" ? await loadDossiers(deps, [nomination], known) : [];
   const dossier = { ...draft, nomination, events };
   if (purpose !== "report") return listWork("link", { link, dossier }, now);
   const isHead = nomination.head?.email.toLowerCase() === email.toLowerCase();

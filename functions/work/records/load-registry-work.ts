@@ -6,7 +6,7 @@ import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import { type ListedWork, markCut } from "../task.rules.ts";
-import { type PersonLists, firstOf, maxRows } from "./query-lists.ts";
+import { type PersonLists, queryUnsubmitted } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
 /** Loads the newcomers and earlier awards that wait for a confirmation. */
@@ -97,30 +97,25 @@ const organisationsOf = ({ seats }: Viewer, name: RoleName): string[] =>
 /** How long after a merger the successor may still have dossiers that its predecessors appraised. */
 const inheritedDays = 365;
 
-/**
- * A province's latest answers show which dossiers lack its submission. The exact list costs two more
- * requests, so it is read only if the answers were cut or some were given before a merger.
- */
+/** Loads the dossiers that lack a province's submission, where its latest answers may miss some. */
 export async function loadUnsubmittedWork(
-  { clock, nominations, registry, taskSources }: WorkDeps,
-  viewer: Viewer,
+  deps: WorkDeps,
   { appraised }: PersonLists,
 ): Promise<ListedWork[]> {
-  const now = clock.now();
-  const isCut = appraised.some(({ hasMore }) => hasMore);
+  const now = deps.clock.now();
   const mergedAfter = toLocalDate(addSeconds(now, -inheritedDays * 86_400));
-  const alliances = await registry.findOrganisations(organisationsOf(viewer, "reviewer"));
-  const perAlliance = alliances
-    .filter(({ predecessors, from }) => isCut || (predecessors.length > 0 && from > mergedAfter))
-    .map(async ({ id }) => {
-      const { items, hasMore } = await firstOf(maxRows.appraised, (limit) =>
-        taskSources.listUnsubmittedIds(id, limit),
-      );
-      const found = await nominations.findMany(items);
-      return markCut(
-        found.flatMap((nomination) => listWork("dossier", { nomination }, now)),
-        hasMore,
-      );
-    });
+  const queryInherited = async (allianceId: string) => {
+    const alliance = await deps.registry.findOrganisation(allianceId);
+    const isHeir = alliance && alliance.predecessors.length > 0 && alliance.from > mergedAfter;
+    return isHeir ? queryUnsubmitted(deps, allianceId) : { items: [], hasMore: false };
+  };
+  const perAlliance = appraised.map(async ({ allianceId, unsubmitted }) => {
+    const { items, hasMore } = unsubmitted ?? (await queryInherited(allianceId));
+    const found = await deps.nominations.findMany(items);
+    return markCut(
+      found.flatMap((nomination) => listWork("dossier", { nomination }, now)),
+      hasMore,
+    );
+  });
   return (await Promise.all(perAlliance)).flat();
 }

@@ -52,16 +52,16 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   );
   const [organisations, appraised, ...work] = await Promise.all([
     pendingOrganisations,
-    deps.nominations.findMany([...new Set(lists.appraised.flatMap(({ items }) => items))]),
+    deps.nominations.findMany([...new Set(lists.appraised.flatMap(({ ids }) => ids))]),
     loadDossierWork(deps, lists),
     loadStalledWork(deps, lists),
 
-    loadLinkedWork(deps, viewer, lists.links),
+    loadLinkedWork(deps, viewer, lists.links, lists.known),
     loadTurnoutWork(deps, viewer),
     loadRequestWork(deps, viewer, lists),
     loadUnitWork(deps, viewer, lists, pendingOrganisations),
     loadRegistryWork(deps, lists),
-    loadUnsubmittedWork(deps, viewer, lists),
+    loadUnsubmittedWork(deps, lists),
     loadEscalatedWork(deps, lists.escalations, lists.known),
     ...lists.missed.map((missed) => loadMissedWork(deps, missed)),
   ]);

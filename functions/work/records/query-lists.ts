@@ -13,6 +13,9 @@ export const maxRows = {
   queue: 60,
   drafts: 50,
   appraised: 40,
+  /** Of a cut list of answers, enough to fill the rows of what was sent. */
+  sent: 16,
+  unsubmitted: 25,
   decisions: 20,
   stalls: 20,
 
@@ -29,7 +32,7 @@ const fromPage = <Item>({ items, next }: Page<Item>): CutList<Item> => ({
   hasMore: next !== undefined,
 });
 
-export async function firstOf<Item>(
+async function firstOf<Item>(
   limit: number,
   list: (limit: number) => Promise<readonly Item[]>,
 ): Promise<CutList<Item>> {
@@ -68,13 +71,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
               firstOf(maxRows.queue, (limit) => taskSources.listPassedOnVotes(seat, limit)),
             )),
       ]),
-      Promise.all(
-        withRole("reviewer").map((seat) =>
-          firstOf(maxRows.appraised, (limit) =>
-            taskSources.listAppraisedIds(seat.organisationId, limit),
-          ),
-        ),
-      ),
+      Promise.all(withRole("reviewer").map((seat) => queryAppraisals(deps, seat.organisationId))),
       has("reviewer", "desk") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
       has("officer") ? registry.listCampaignYears() : [],
       has("officer", "administrator") ? registry.listSeasons() : undefined,
@@ -89,7 +86,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
           taskSources.listAwaitedAnswers(seat.organisationId),
         ),
       ),
-      oversees ? taskSources.listLatestObjections() : none,
+      oversees ? taskSources.listOpenObjections().then(fromPage) : none,
       oversees ? taskSources.listEscalations() : [],
       has("desk") ? taskSources.listMissedDrafts() : [],
     ]);
@@ -126,6 +123,24 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     missed,
   };
 }
+
+/**
+ * A province's latest answers show which dossiers lack its submission. The exact list costs another
+ * request, so it is read only if the answers are cut.
+ */
+async function queryAppraisals(deps: WorkDeps, allianceId: string) {
+  const { items, hasMore } = await firstOf(maxRows.appraised, (limit) =>
+    deps.taskSources.listAppraisedIds(allianceId, limit),
+  );
+  return {
+    allianceId,
+    ids: hasMore ? items.slice(0, maxRows.sent) : items,
+    unsubmitted: hasMore ? await queryUnsubmitted(deps, allianceId) : undefined,
+  };
+}
+
+export const queryUnsubmitted = ({ taskSources }: WorkDeps, allianceId: string) =>
+  firstOf(maxRows.unsubmitted, (limit) => taskSources.listUnsubmittedIds(allianceId, limit));
 
 /** Most units' nominations fit one page, which then holds their drafts and returns too. */
 async function queryUnit({ nominations, taskSources }: WorkDeps, officer: Seat) {

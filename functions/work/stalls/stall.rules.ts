@@ -78,6 +78,8 @@ export type DossierWait<Item extends ListedNomination = ListedNomination> = Doss
   /** The holders who may act. */
   readonly eligible: readonly Person[];
   readonly unreached: readonly UnreachedRecipient[];
+  /** Only the latest undelivered emails were read, so `unreached` may lack someone. */
+  readonly areMailsCut?: boolean | undefined;
   /** They have all had the desk's one reminder of the day. */
   readonly isRemindedToday: boolean;
 };
@@ -105,7 +107,7 @@ export const areAllRecused = ({ work, holders, eligible }: DossierWait): boolean
 /**
  * Returns the most severe reason why a nomination has stalled, or undefined if it is rightly waiting.
  * The recorded stall supplies only what the other facts cannot: a failed workflow, a session's
- * invitations, and a history that was not loaded.
+ * invitations, and a history or an undelivered email that was not loaded.
  */
 export function detectStall(wait: DossierWait, now: Instant): Stall | undefined {
   const { nomination, work, holders, unreached, stall: recorded } = wait;
@@ -124,6 +126,7 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
     const names = unreached.map(({ name }) => name);
     return buildStall(nomination, "unreached", first.since, { names, personId: first.personId });
   }
+  if (wait.areMailsCut && recorded?.kind === "unreached") return recorded;
   // The desk repairs what obstructs a province's own season, and does not chase it.
   return isPaused(work) || isProvincial(nomination) ? undefined : detectInactivity(wait, work, now);
 }

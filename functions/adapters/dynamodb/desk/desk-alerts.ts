@@ -1,58 +1,57 @@
 import * as z from "zod";
+import { Objection } from "../../../../schemas/nominations/objection.ts";
+import type { Page } from "../../../ports/paging.ts";
 import { indexPartitions } from "../index-partitions.ts";
+import { getCursorAttribute } from "../list-cursor.ts";
 import { parseRow, type WorkTable } from "../work-table.ts";
 
-const pageSize = 300;
+/*
+ * The desk's alerts share one index partition. It holds, in this order, undelivered emails by their
+ * time, a few notices, and unanswered objections by their time.
+ */
+const alerts = { index: "byHolder", partition: indexPartitions.holderOfDeskAlerts() } as const;
+const notices = { ...alerts, prefix: "MISSED#", throughPrefix: "NOTED" };
+export const undeliveredQuery = { ...alerts, prefix: "0", throughPrefix: "9", newestFirst: true };
+export const objectionsQuery = { ...alerts, prefix: "OBJECTION#" };
+
+const objectionsPerPage = 50;
 
 const Row = z.looseObject({ SK: z.string() });
 
-const query = {
-  index: "byHolder",
-  partition: indexPartitions.holderOfDeskAlerts(),
-  newestFirst: true,
-} as const;
-
-const notices = { prefix: "MISSED#", throughPrefix: "NOTED" };
-
-/** Where each kind lies in the index. Objections come first, and emails last. */
-const ranges = {
-  "OBJECTION#": { prefix: "OBJECTION#" },
-  "AWAITED-ANSWER": notices,
-  ESCALATIONS: notices,
-  "MISSED-DRAFTS": notices,
-  MAIL: {},
-};
-type AlertKind = keyof typeof ranges;
-
-/**
- * Lists all open objections, missed drafts, escalations, awaited answers or undelivered emails, newest first. They
- * share one index partition, because the desk needs them all and one cached query usually serves them.
- */
-export async function listDeskAlerts<Schema extends z.ZodType>(
-  table: WorkTable,
-  schema: Schema,
-  kind: AlertKind,
-): Promise<z.output<Schema>[]> {
-  const { items, hasMore } = await listLatestDeskAlerts(table, schema, kind);
-  if (!hasMore) return items;
-  return selectKind(await table.queryAll(Row, { ...query, ...ranges[kind] }), schema, kind);
+/** Pages need the notices and the oldest objections together, so one cached query serves both. */
+async function queryNoticesAndObjections(table: WorkTable) {
+  const query = { ...notices, throughPrefix: objectionsQuery.prefix, limit: objectionsPerPage };
+  const { items, next } = await table.query(Row, query);
+  const hasAllNotices = next === undefined || items.some(({ SK }) => SK.startsWith("OBJECTION#"));
+  return { items, next, hasAllNotices };
 }
 
-/** Lists the alerts of a kind that the shared query returns. */
-export async function listLatestDeskAlerts<Schema extends z.ZodType>(
+/** Lists all notices of a kind, newest first. */
+export async function listDeskNotices<Schema extends z.ZodType>(
   table: WorkTable,
   schema: Schema,
-  kind: AlertKind,
-): Promise<{ items: z.output<Schema>[]; hasMore: boolean }> {
-  const { items, next } = await table.query(Row, { ...query, limit: pageSize });
-  const last = items.at(-1)?.SK ?? "";
-  const isPassed =
-    kind === "OBJECTION#" ? !last.startsWith(kind) : kind !== "MAIL" && last === "MAIL";
-  return { items: selectKind(items, schema, kind), hasMore: next !== undefined && !isPassed };
+  kind: "AWAITED-ANSWER" | "ESCALATIONS" | "MISSED-DRAFTS",
+): Promise<z.output<Schema>[]> {
+  const { items, hasAllNotices } = await queryNoticesAndObjections(table);
+  const rows = hasAllNotices ? items : await table.queryAll(Row, notices);
+  return selectKind(rows, schema, kind).toReversed();
+}
+
+export async function listObjectionPage(
+  table: WorkTable,
+  cursor?: string,
+): Promise<Page<Objection>> {
+  const query = { ...objectionsQuery, limit: objectionsPerPage };
+  // DynamoDB rejects a start key outside the range.
+  if (getCursorAttribute(cursor ?? "", "holderSK")?.startsWith(query.prefix))
+    return table.query(Objection, { ...query, cursor });
+  const { items, next, hasAllNotices } = await queryNoticesAndObjections(table);
+  if (!hasAllNotices) return table.query(Objection, query);
+  return { items: selectKind(items, Objection, "OBJECTION#"), ...(next !== undefined && { next }) };
 }
 
 const selectKind = <Schema extends z.ZodType>(
   rows: readonly z.infer<typeof Row>[],
   schema: Schema,
-  kind: AlertKind,
+  kind: string,
 ) => rows.filter(({ SK }) => SK.startsWith(kind)).map((row) => parseRow(schema, row));

@@ -6,7 +6,7 @@ import type { StallStore } from "../../../ports/work/desk.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
-import { listDeskAlerts } from "./desk-alerts.ts";
+import { listDeskNotices } from "./desk-alerts.ts";
 import { Escalation } from "../../../../schemas/work/escalation.ts";
 
 /** The row of a nomination that is stalled, or once was. */
@@ -40,7 +40,7 @@ export const dynamoStalls = (table: WorkTable): StallStore => {
       const { items, next } = await table.query(StallRow, { ...stallsQuery, limit, cursor });
       return { items: toStalls(items), ...(next !== undefined && { next }) };
     },
-    listMissedDrafts: () => listDeskAlerts(table, MissedDrafts, "MISSED-DRAFTS"),
+    listMissedDrafts: () => listDeskNotices(table, MissedDrafts, "MISSED-DRAFTS"),
     saveMissedDrafts: (missed) => {
       const { seasonId, due } = missed;
       const put = {
@@ -54,7 +54,7 @@ export const dynamoStalls = (table: WorkTable): StallStore => {
       return table.write([{ put }]);
     },
     listEscalations: async () =>
-      (await listDeskAlerts(table, EscalationsRow, "ESCALATIONS")).flatMap(
+      (await listDeskNotices(table, EscalationsRow, "ESCALATIONS")).flatMap(
         (row) => row.escalations,
       ),
     saveEscalations: (escalations) => {

@@ -15,8 +15,7 @@ import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
 import { listAwaitedAnswers } from "../nominations/dynamo-submissions.ts";
 import { dynamoSeatChanges } from "../seats/dynamo-seat-changes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { Objection } from "../../../../schemas/nominations/objection.ts";
-import { listLatestDeskAlerts } from "./desk-alerts.ts";
+import { listObjectionPage } from "./desk-alerts.ts";
 import { dynamoStalls } from "./dynamo-stalls.ts";
 import { passedOnPrefix, taskPartitions } from "./task-keys.ts";
 import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
@@ -89,10 +88,7 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
     findEarlierAward: (unitId, id) => table.get(EarlierAward, entryKeys.earlierAward(unitId, id)),
     listEarlierAwards: dynamoEarlierAwards(table, clock).listByState,
     listStalls: dynamoStalls(table).listBySeverity,
-    listLatestObjections: async () => {
-      const { items, hasMore } = await listLatestDeskAlerts(table, Objection, "OBJECTION#");
-      return { items: items.toReversed(), hasMore };
-    },
+    listOpenObjections: (cursor) => listObjectionPage(table, cursor),
     listMissedDrafts: dynamoStalls(table).listMissedDrafts,
     listEscalations: dynamoStalls(table).listEscalations,
   };

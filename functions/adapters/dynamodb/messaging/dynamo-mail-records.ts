@@ -1,13 +1,15 @@
+import type * as z from "zod";
 import { MailRecord } from "../../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import type { MailRecordStore } from "../../../ports/mail.ts";
+import type { MailRecordStore, UndeliveredMails } from "../../../ports/mail.ts";
 import { buildMailItem } from "./mail-outbox.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
-import { listDeskAlerts } from "../desk/desk-alerts.ts";
+import { getCursorAttribute } from "../list-cursor.ts";
+import { undeliveredQuery } from "../desk/desk-alerts.ts";
 
 const UndeliveredRow = MailRecord.pick({
   id: true,
@@ -18,11 +20,13 @@ const UndeliveredRow = MailRecord.pick({
   state: true,
   failure: true,
 });
+const undeliveredFields = Object.keys(UndeliveredRow.shape);
 const QueuedRow = MailRecord.pick({ at: true }).partial();
 const RecipientRow = MailRecord.pick({ personId: true });
 
 /** Kept low because queued records include the email body. */
 const maxQueuedMails = 50;
+const undeliveredPerPage = 100;
 /** Held emails are marked as delivered in one transaction, which limits their number. */
 const maxHeldMails = 90;
 
@@ -30,12 +34,16 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
   listBySubject: createListBySubject(table),
   listUndelivered: async (now) => {
     const [undelivered, late] = await Promise.all([
-      listDeskAlerts(table, UndeliveredRow, "MAIL"),
+      table.queryAll(UndeliveredRow, undeliveredQuery),
       listDelayed(table, now),
     ]);
-    // Each of these emails has at most one subject.
-    return Map.groupBy([...undelivered, ...late.items], ({ about }) => about[0] ?? "");
+    return groupBySubject([...undelivered, ...late.items]);
   },
+  listLatestUndelivered: async (now) => {
+    const [{ items, next }, late] = await Promise.all([listFailed(table), listDelayed(table, now)]);
+    return { undelivered: groupBySubject([...items, ...late.items]), isCut: next !== undefined };
+  },
+  listFailed: (cursor) => listFailed(table, cursor),
   listDelayed: (now, cursor) => listDelayed(table, now, cursor),
   findOldestUnsentTime: async () => {
     const query = { index: "byDue", partition: indexPartitions.dueOf("MAILS") } as const;
@@ -48,7 +56,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
     return rows.find(({ at }) => at !== undefined)?.at;
   },
   resolveBounces: async () => {
-    const undelivered = (await listDeskAlerts(table, UndeliveredRow, "MAIL")).filter(
+    const undelivered = (await table.queryAll(UndeliveredRow, undeliveredQuery)).filter(
       ({ state }) => state === "bounced",
     );
     const resolvedKeys = await mapInBatches(undelivered, async ({ id, personId, about, at }) => {
@@ -98,10 +106,26 @@ const createListBySubject =
       partition: indexPartitions.placeOfMailAbout(subjectId),
     });
 
+/** Each undelivered email has at most one subject. */
+const groupBySubject = (mails: readonly z.infer<typeof UndeliveredRow>[]): UndeliveredMails =>
+  Map.groupBy(mails, ({ about }) => about[0] ?? "");
+
+function listFailed(table: WorkTable, cursor?: string) {
+  // DynamoDB rejects a start key outside the range.
+  const isInRange = /^\d/u.test(getCursorAttribute(cursor ?? "", "holderSK") ?? "");
+  return table.query(UndeliveredRow, {
+    ...undeliveredQuery,
+    projection: undeliveredFields,
+    limit: undeliveredPerPage,
+    cursor: isInRange ? cursor : undefined,
+  });
+}
+
 async function listDelayed(table: WorkTable, now: Instant, cursor?: string) {
   const { items, next } = await table.query(UndeliveredRow, {
     index: "byDue",
     partition: indexPartitions.dueOf("MAILS"),
+    projection: undeliveredFields,
     limit: maxQueuedMails,
     cursor,
   });

@@ -36,10 +36,11 @@ export const buildMailItem = (record: MailRecord) => {
       duePK: indexPartitions.dueOf(record.waiting.mayWait ? "NEWS" : "MAILS"),
       dueSK: `${record.waiting.mayWait ? `${record.personId}#` : ""}${record.at}#${record.id}`,
     }),
-    ...(((record.state === "bounced" && !record.madeGood) || record.kind === "review-recused") && {
-      holderPK: indexPartitions.holderOfDeskAlerts(),
-      holderSK: `${record.at}#${record.id}`,
-    }),
+    ...(record.state === "bounced" &&
+      !record.madeGood && {
+        holderPK: indexPartitions.holderOfDeskAlerts(),
+        holderSK: `${record.at}#${record.id}`,
+      }),
     ...record,
   };
 };

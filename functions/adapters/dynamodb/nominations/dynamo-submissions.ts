@@ -12,7 +12,7 @@ import {
 } from "../../../../schemas/submissions/submission-answer.ts";
 import { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
 import type { SubmissionStore } from "../../../ports/nominations/submissions.ts";
-import { listDeskAlerts } from "../desk/desk-alerts.ts";
+import { listDeskNotices } from "../desk/desk-alerts.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
@@ -166,7 +166,7 @@ const maxAwaitedAnswers = 20;
 /** The desk's rows come with its other alerts, at no further request. */
 export const listAwaitedAnswers = (table: WorkTable, allianceId: string) =>
   allianceId === nationalAllianceId
-    ? listDeskAlerts(table, AwaitedAnswer, "AWAITED-ANSWER")
+    ? listDeskNotices(table, AwaitedAnswer, "AWAITED-ANSWER")
     : table.queryAll(
         AwaitedAnswer,
         { index: "byHolder", partition: awaitedPartition(allianceId), newestFirst: true },

@@ -23,18 +23,28 @@ export async function loadTrace(
   if (state === "draft" || state === "closed") return undefined;
   const now = deps.clock.now();
   const isDesk = findDeskSeat(viewer) !== undefined;
-  const [status, [loaded], recorded, queueHead] = await Promise.all([
+  const pendingMails = isDesk ? deps.mailRecords.listLatestUndelivered(now) : undefined;
+  const [status, [loaded], mails, recorded, queueHead] = await Promise.all([
     pendingStatus,
     loadWaits(
       deps,
       [nomination],
-      isDesk ? { undelivered: deps.mailRecords.listUndelivered(now), withReminders: true } : {},
+      pendingMails && {
+        undelivered: pendingMails.then(({ undelivered }) => undelivered),
+        withReminders: true,
+      },
     ),
+    pendingMails,
     isDesk ? deps.stalls.findMany([id]) : [],
     isDesk && holder?.role === "cluster-voter" ? findQueueHead(deps, nomination) : undefined,
   ]);
   if (!loaded) return undefined;
-  const wait = { ...loaded, events: status.events, stall: findCurrentStall(recorded, nomination) };
+  const wait = {
+    ...loaded,
+    events: status.events,
+    areMailsCut: mails?.isCut,
+    stall: findCurrentStall(recorded, nomination),
+  };
   const { work, vote, decision } = wait;
   const stall = detectStall(wait, now);
   const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
