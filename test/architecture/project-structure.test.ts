@@ -70,7 +70,7 @@ describe("project structure", () => {
   });
 
   it("limits source files to 260 lines", () => {
-    const tablesAndGenerated = /\/assets\/|\/fonts\/|(manifest|providers)\.ts$|\.messages\.ts$/u;
+    const tablesAndGenerated = /\/assets\/|\/fonts\/|manifest\.ts$|\.messages\.ts$/u;
     const long = sources.filter((path) => {
       if (tablesAndGenerated.test(path)) return false;
       return readFileSync(join(root, path), "utf8").split("\n").length > 260;

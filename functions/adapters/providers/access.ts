@@ -1,0 +1,23 @@
+import { provide } from "../../platform/inject.ts";
+import { dynamoLinks, storeLink } from "../dynamodb/messaging/dynamo-links.ts";
+import { dynamoWebSessions } from "../dynamodb/dynamo-web-sessions.ts";
+import { systemClock, systemRandom } from "../system.ts";
+import { workTable, accessVerifier, accessSigning } from "./table-and-keys.ts";
+
+/** Provides the store of emailed access links. */
+export const links = provide("links", () => dynamoLinks(workTable(), () => accessVerifier()()));
+
+export const issueLink = provide(
+  "issueLink",
+  () => (link) =>
+    storeLink(
+      workTable(),
+      { clock: systemClock, random: systemRandom, stamp: accessSigning.stamp },
+      link,
+    ),
+);
+
+/** Provides the store of browser sessions and other sign-in state. */
+export const webSessions = provide("webSessions", () =>
+  dynamoWebSessions(workTable(), systemClock, systemRandom, accessSigning),
+);

@@ -1,0 +1,46 @@
+import { once } from "../../platform/request-cache.ts";
+import { readSetting } from "../../platform/setting.ts";
+import { provide } from "../../platform/inject.ts";
+import { lockedIssuedIndex, lockedNumberRegister } from "../s3/locked-registers.ts";
+import { s3LockedTexts } from "../s3/s3-locked-texts.ts";
+import { indexRendered } from "../index-rendered.ts";
+import { describeDocumentData } from "../../../schemas/rules/decisions/produced-document.rules.ts";
+import { systemClock } from "../system.ts";
+
+const lockedTexts = once(() => s3LockedTexts(readSetting("DECISION_BUCKET"), systemClock));
+
+/** Provides the write-once register of decision numbers. */
+export const numbers = provide("numbers", () => lockedNumberRegister(lockedTexts()));
+
+/** Provides the write-once index of issued files. */
+export const issued = provide("issued", () => lockedIssuedIndex(lockedTexts()));
+
+const indexPdf = <Content>(render: (content: Content) => Promise<Uint8Array>) =>
+  indexRendered<Content>(issued.get, describeDocumentData, render);
+
+// The PDF renderers are by far the largest modules, so they are imported on demand.
+export const drawCertificates = provide("drawCertificates", () =>
+  indexPdf(async (content) =>
+    (await import("../pdf/draw-certificates.ts")).drawCertificates(content),
+  ),
+);
+
+/** Provides the decision PDF renderer, without the organisation's seal images. */
+export const drawDecision = provide("drawDecision", () =>
+  indexPdf(async (content) => (await import("../pdf/draw-decision.ts")).drawDecision(content)),
+);
+
+/** Provides the PDF renderer for official letters. */
+export const drawLetter = provide("drawLetter", () =>
+  indexPdf(async (content) => (await import("../pdf/draw-letter.ts")).drawLetter(content)),
+);
+
+/** Provides the PDF renderer for session minutes. */
+export const drawMinutes = provide("drawMinutes", () =>
+  indexPdf(async (content) => (await import("../pdf/draw-minutes.ts")).drawMinutes(content)),
+);
+
+/** Provides the PDF renderer for a province's submission. */
+export const drawSubmission = provide("drawSubmission", () =>
+  indexPdf(async (content) => (await import("../pdf/draw-submission.ts")).drawSubmission(content)),
+);

@@ -1,0 +1,32 @@
+import { readSetting } from "../../platform/setting.ts";
+import { provide } from "../../platform/inject.ts";
+import { dynamoMailRecords } from "../dynamodb/messaging/dynamo-mail-records.ts";
+import { dynamoOperation } from "../dynamodb/dynamo-operation.ts";
+import { sesMailer } from "../ses/ses-mailer.ts";
+import { systemClock, systemRandom } from "../system.ts";
+import { workTable, accessSigning } from "./table-and-keys.ts";
+
+/** Provides the store of outages, silent votes and whether this installation may send. */
+export const operation = provide("operation", () =>
+  dynamoOperation(workTable(), `${readSetting("INSTALLATION_ID")}/${readSetting("TABLE_NAME")}`),
+);
+
+/** Provides the SES mailer with its outbox. */
+export const mailer = provide("mailer", () =>
+  sesMailer(
+    workTable(),
+    {
+      clock: systemClock,
+      random: systemRandom,
+      stamp: accessSigning.stamp,
+      operation: operation.get(),
+    },
+    {
+      from: readSetting("MAIL_FROM"),
+      helpLine: readSetting("HELP_LINE"),
+    },
+  ),
+);
+
+/** Provides the store of email delivery records. */
+export const mailRecords = provide("mailRecords", () => dynamoMailRecords(workTable()));

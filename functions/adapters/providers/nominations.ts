@@ -1,0 +1,17 @@
+import { provide } from "../../platform/inject.ts";
+import { dynamoNominations } from "../dynamodb/nominations/dynamo-nominations.ts";
+import { dynamoPeopleLists } from "../dynamodb/nominations/dynamo-people-lists.ts";
+import { dynamoSubmissions } from "../dynamodb/nominations/dynamo-submissions.ts";
+import { dynamoReportSums } from "../dynamodb/report-sums.ts";
+import { workTable } from "./table-and-keys.ts";
+
+/** Provides the pre-aggregated totals for reports. */
+export const reportSums = provide("reportSums", () => dynamoReportSums(workTable()));
+
+export const nominations = provide("nominations", () => dynamoNominations(workTable()));
+
+/** Provides the store for uploaded lists of people to nominate. */
+export const peopleLists = provide("peopleLists", () => dynamoPeopleLists(workTable()));
+
+/** Provides the store of the provinces' submissions. */
+export const submissions = provide("submissions", () => dynamoSubmissions(workTable()));

@@ -1,0 +1,24 @@
+import { provide } from "../../platform/inject.ts";
+import { indexRendered } from "../index-rendered.ts";
+import { writeWorkbook } from "../spreadsheets/write-workbook.ts";
+import { issued } from "./documents.ts";
+
+/** Provides the ZIP packer. */
+export const packFiles = provide(
+  "packFiles",
+  () => async (entries) => (await import("../office/pack-zip.ts")).packFiles(entries),
+);
+
+/** Provides the `.docx` renderer. */
+export const makeDocument = provide("makeDocument", () =>
+  indexRendered(
+    issued.get,
+    () => ({ kind: "word" }),
+    async (document) => (await import("../office/write-document.ts")).writeDocument(document),
+  ),
+);
+
+/** Provides the `.xlsx` renderer. */
+export const makeWorkbook = provide("makeWorkbook", () =>
+  indexRendered(issued.get, () => ({ kind: "sheet" }), writeWorkbook),
+);

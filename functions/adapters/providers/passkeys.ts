@@ -1,0 +1,14 @@
+import { readSetting } from "../../platform/setting.ts";
+import { provide } from "../../platform/inject.ts";
+import { s3LockedMarks } from "../s3/s3-locked-marks.ts";
+import { systemClock } from "../system.ts";
+import { webauthnPasskeys } from "../webauthn-passkeys.ts";
+import { workTable, accessSigning } from "./table-and-keys.ts";
+
+/** Provides the WebAuthn passkey store. */
+export const passkeys = provide("passkeys", () =>
+  webauthnPasskeys(workTable(), systemClock, readSetting("PUBLIC_URL"), {
+    ...accessSigning,
+    removals: s3LockedMarks(readSetting("DECISION_BUCKET"), accessSigning),
+  }),
+);

@@ -1,0 +1,88 @@
+import { once } from "../../platform/request-cache.ts";
+import { readSetting } from "../../platform/setting.ts";
+import { createAtFirstCall, provide } from "../../platform/inject.ts";
+import { buildQrCode } from "../pdf/drawing/qr-code.ts";
+import { s3DecisionArchive } from "../s3/s3-decision-archive.ts";
+import { kmsKeyFingerprintLoader } from "../signature/kms-signer.ts";
+import {
+  readDecisionData,
+  readClaimedDocument as readClaimed,
+} from "../signature/read-decision-data.ts";
+import { s3SealFilesLoader } from "../signature/s3-seal.ts";
+
+/** Provides the function that reads what a PDF says about itself. */
+export const readClaimedDocument = provide("readClaimedDocument", () => readClaimed);
+
+/** Provides the QR code encoder. */
+export const drawCode = provide("drawCode", () => buildQrCode);
+
+/** Provides the check of a drawn document that was signed with other software. */
+export const checkSignedCopy = provide(
+  "checkSignedCopy",
+  () => async (copy) => (await import("../signature/check-signed-copy.ts")).checkSignedCopy(copy),
+);
+
+/** Provides the seal mode: `configured` for the organisation's real seal, `mock` for the sample. */
+export const mode = provide("mode", () => (isSealConfigured() ? "configured" : "mock"));
+
+const isSealConfigured = (): boolean => readSetting("SEAL_MODE") === "configured";
+
+const timeAuthorityUrl = (): string => readSetting("TSA_URL");
+
+const sealFiles = once(() => s3SealFilesLoader(readSetting("DECISION_BUCKET")));
+
+/**
+ * Provides the renderer for issued decisions, which adds the organisation's seal and signature
+ * images if they are configured.
+ */
+export const drawSealedDecision = provide(
+  "drawDecision",
+  () => async (content) =>
+    (await import("../pdf/draw-decision.ts")).drawDecision(
+      content,
+      content.mode === "configured" ? await loadSealImages() : {},
+    ),
+);
+
+const loadSealImages = async () => {
+  const { seal, signature } = await sealFiles()();
+  return { ...(seal && { seal }), ...(signature && { signature }) };
+};
+
+/** Provides the function that digitally signs a decision PDF with KMS. */
+export const sign = provide("sign", () =>
+  createAtFirstCall(async () => {
+    const { kmsDecisionSigner } = await import("../signature/kms-decision-signer.ts");
+    return kmsDecisionSigner(readSetting("SIGNING_KEY_ID"), {
+      seal: isSealConfigured() ? sealFiles() : undefined,
+      time: timeAuthorityUrl() === "" ? undefined : { url: timeAuthorityUrl(), roots: sealFiles() },
+    });
+  }),
+);
+
+/** Provides the check of the configured seal, or undefined when the sample seal is used. */
+export const sealCheck = provide("sealCheck", () =>
+  isSealConfigured()
+    ? createAtFirstCall(async () => {
+        const { kmsSealCheck } = await import("../signature/validate-seal.ts");
+        return kmsSealCheck(readSetting("SIGNING_KEY_ID"), sealFiles(), timeAuthorityUrl() !== "");
+      })
+    : undefined,
+);
+
+/** Provides the function that verifies a PDF's signature. */
+export const readSignature = provide("readSignature", () => async (pdf) => {
+  const { createSignatureReader: reader } = await import("../signature/read-signature.ts");
+  return reader(isSealConfigured() ? sealFiles() : () => Promise.resolve(undefined))(pdf);
+});
+
+/** Provides the function that extracts the data embedded in a decision PDF. */
+export const extractDecisionData = provide("extractDecisionData", () => readDecisionData);
+
+/** Provides the fingerprint of the key that signs decisions. */
+export const signingKey = provide("signingKey", () =>
+  kmsKeyFingerprintLoader(readSetting("SIGNING_KEY_ID")),
+);
+
+/** Provides the write-once archive of issued decision PDFs. */
+export const archive = provide("archive", () => s3DecisionArchive(readSetting("DECISION_BUCKET")));

@@ -1,0 +1,17 @@
+import { provide } from "../../platform/inject.ts";
+import { dynamoWaitingCounts } from "../dynamodb/desk/dynamo-waiting-counts.ts";
+import { dynamoTaskSources } from "../dynamodb/desk/dynamo-task-sources.ts";
+import { dynamoStalls } from "../dynamodb/desk/dynamo-stalls.ts";
+import { systemClock } from "../system.ts";
+import { workTable } from "./table-and-keys.ts";
+
+/** Provides the store of stalled nominations. */
+export const stalls = provide("stalls", () => dynamoStalls(workTable()));
+
+/** Provides the reads behind a person's list of tasks. */
+export const taskSources = provide("taskSources", () =>
+  dynamoTaskSources(workTable(), systemClock),
+);
+
+/** Provides the store for counts of waiting nominations. */
+export const waitingCounts = provide("waitingCounts", () => dynamoWaitingCounts(workTable()));

@@ -1,0 +1,12 @@
+import { readSetting } from "../../platform/setting.ts";
+import { provide } from "../../platform/inject.ts";
+import { sfnWorkflowClient } from "../sfn/sfn-executions.ts";
+
+/** Provides the Step Functions workflow client. */
+export const executions = provide("executions", () =>
+  sfnWorkflowClient({
+    nomination: () => readSetting("NOMINATION_MACHINE_ARN"),
+    session: () => readSetting("SESSION_MACHINE_ARN"),
+    decision: () => readSetting("DECISION_MACHINE_ARN"),
+  }),
+);
