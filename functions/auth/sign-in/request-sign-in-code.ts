@@ -16,9 +16,9 @@ import { RequestCodePage, EnterCodePage } from "./sign-in.page.tsx";
 import { publicMailLimits, signInTtlSeconds } from "./sign-in.rules.ts";
 import { readCarriedInput } from "../../platform/forms/kept-input.ts";
 import { ResendPage } from "../../platform/forms/resend.page.tsx";
-import { withErrors } from "../../platform/forms/form.rules.ts";
 import { signInForm } from "../../platform/site/sign-in-form.rules.ts";
 import { signInMessages } from "./sign-in.messages.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 
 const dependencies = [
   providers.clock,
@@ -47,44 +47,36 @@ const minResponseMs = 1_000;
 export async function requestSignInCode(deps: SignInDeps, request: PageRequest): Promise<Reply> {
   const { pageContext, method, query, form, cookies, network } = request;
   const returnTo = sameSitePath((method === "GET" ? query : form).get("to"));
-  if (method === "GET") {
-    if (pageContext.viewer) return seeOther(returnTo);
-    const reply = await htmlReply(pageContext, RequestCodePage, { returnTo });
-    return withBrowserCookie({ cookies }, deps.random, reply);
-  }
+  if (method === "GET" && pageContext.viewer) return seeOther(returnTo);
   const kept = readCarriedInput(request);
   if (kept && pageContext.viewer) return htmlReply(pageContext, ResendPage, { kept });
   const messages = signInMessages[pageContext.language].errors;
-  const posted = signInForm(pageContext.language, messages.address).parse(form);
-  const refuse = (status: number, email?: string) =>
-    htmlReply(
-      pageContext,
-      RequestCodePage,
-      { returnTo, kept, form: withErrors(posted, { email }) },
-      status,
-    );
-  if (!posted.values) return refuse(422);
-  // Before the limits, so that attempts during a hold do not lock anyone out after it.
-  if (await deps.mailer.isHeld()) return refuse(503, messages.held);
-  const { email } = posted.values;
-  const browser = readBrowserId(cookies) ?? deps.random.token();
-  const limit = await checkCodeLimits(deps, { browser, email, network });
-  if (limit === "tooOften") return refuse(429, messages.tooOften);
-  const isCrowded = limit === "crowded";
-  const [sent] = await Promise.all([
-    sendSignInMail(deps, { browser, email, returnTo, isCrowded }),
-    deps.pause(minResponseMs),
-  ]);
-  // While crowded, an unknown address gets no email, so a failure must not show either.
-  if (!sent && !isCrowded) return refuse(503, messages.notSent);
-  const codePageContext = { ...pageContext, path: routes.signInCode() };
-  const reply = await htmlReply(
-    codePageContext,
-    EnterCodePage,
-    { email, returnTo, kept, isKnownBrowser: true, isCrowded },
-    isCrowded ? 429 : 200,
-  );
-  return { ...reply, cookies: [buildBrowserCookie(browser)] };
+  const reply = await serveForm(request, {
+    form: signInForm(pageContext.language, messages.address),
+    render: (state) => RequestCodePage({ returnTo, kept, form: state }),
+    save: async ({ email }) => {
+      // Before the limits, so that attempts during a hold do not lock anyone out after it.
+      if (await deps.mailer.isHeld()) return { errors: { email: messages.held }, status: 503 };
+      const browser = readBrowserId(cookies) ?? deps.random.token();
+      const limit = await checkCodeLimits(deps, { browser, email, network });
+      if (limit === "tooOften") return { errors: { email: messages.tooOften }, status: 429 };
+      const isCrowded = limit === "crowded";
+      const [sent] = await Promise.all([
+        sendSignInMail(deps, { browser, email, returnTo, isCrowded }),
+        deps.pause(minResponseMs),
+      ]);
+      // While crowded, an unknown address gets no email, so a failure must not show either.
+      if (!sent && !isCrowded) return { errors: { email: messages.notSent }, status: 503 };
+      const codePage = await htmlReply(
+        { ...pageContext, path: routes.signInCode() },
+        EnterCodePage,
+        { email, returnTo, kept, isKnownBrowser: true, isCrowded },
+        isCrowded ? 429 : 200,
+      );
+      return { ...codePage, cookies: [buildBrowserCookie(browser)] };
+    },
+  });
+  return method === "GET" ? withBrowserCookie({ cookies }, deps.random, reply) : reply;
 }
 
 type SignInRequest = {

@@ -26,14 +26,14 @@ type Props = {
   readonly kept?: KeptInput | undefined;
 };
 
-type RequestCodeProps = Props & { readonly form?: FormState };
+type RequestCodeProps = Props & { readonly form: FormState };
 
 export const RequestCodePage = ({ returnTo, kept, form }: RequestCodeProps) => {
   const { language } = usePageContext();
   const messages = signInMessages[language];
   return (
     <Layout title={messages.title}>
-      {form && <FormProblems form={form} />}
+      <FormProblems form={form} />
       <PageHead title={messages.title} />
       <SignInForm returnTo={returnTo} form={form} kept={kept} />
     </Layout>

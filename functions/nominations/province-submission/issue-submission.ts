@@ -20,6 +20,7 @@ import {
   uploadsOfPart,
 } from "../dossier/province-submission.rules.ts";
 import { type IssueFault, issueForm, preventsIssue } from "./submission-forms.rules.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 
 type IssueDeps = FinishDeps & Pick<Deps, "checkSignedCopy" | "files">;
 
@@ -53,35 +54,40 @@ export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promis
 
     const check = await checkUploads(deps, submission, files);
     const shown = { submission, files, certificates: check.certificates };
-    const definition = issueForm(pageContext.language, submission.kind);
-    if (method === "GET") {
-      // Before the reviewer says how it was signed, only what is wrong either way is an error.
-      const { fault } = check;
-      const isWrong = fault && fault !== "missing" && preventsIssue(fault, "scan");
-      return showDrawn(deps, request, {
-        ...shown,
-        form: definition.blank(),
-        fault: isWrong ? fault : undefined,
-      });
-    }
-    const parsed = definition.parse(form);
-    if (!parsed.values) return showDrawn(deps, request, { ...shown, form: parsed }, 422);
-    const fault =
-      check.fault && preventsIssue(check.fault, parsed.values.how)
-        ? check.fault
-        : await findConflict(deps, submission);
-    if (fault) return showDrawn(deps, request, { ...shown, form: parsed, fault }, 422);
-    const issue = {
-      at: deps.clock.now(),
-      by: actorFromSeat(seat),
-      through: request.through,
-      signed: pinUploads(files, "signed"),
-      certificates: check.certificates ?? [],
-      minutes: pinUploads(files, "minutes"),
-    };
-    const issuing = await deps.submissions.save({ ...submission, issue, state: "issuing" });
-    await finishIssue(deps, issuing, files);
-    return self;
+    // Before the reviewer says how it was signed, only what is wrong either way is an error.
+    const isWrong =
+      method === "GET" &&
+      check.fault &&
+      check.fault !== "missing" &&
+      preventsIssue(check.fault, "scan");
+    return serveForm(request, {
+      form: issueForm(pageContext.language, submission.kind),
+      show: (state, status) =>
+        showDrawn(
+          deps,
+          request,
+          { ...shown, form: state, fault: isWrong ? check.fault : undefined },
+          status,
+        ),
+      save: async ({ how }, posted) => {
+        const fault =
+          check.fault && preventsIssue(check.fault, how)
+            ? check.fault
+            : await findConflict(deps, submission);
+        if (fault) return showDrawn(deps, request, { ...shown, form: posted, fault }, 422);
+        const issue = {
+          at: deps.clock.now(),
+          by: actorFromSeat(seat),
+          through: request.through,
+          signed: pinUploads(files, "signed"),
+          certificates: check.certificates ?? [],
+          minutes: pinUploads(files, "minutes"),
+        };
+        const issuing = await deps.submissions.save({ ...submission, issue, state: "issuing" });
+        await finishIssue(deps, issuing, files);
+        return self;
+      },
+    });
   });
 }
 
@@ -141,7 +147,7 @@ const showDrawn = async (
   deps: IssueDeps,
   { pageContext, query, through }: SenderRequest,
   view: DrawnView,
-  status = 200,
+  status: number,
 ): Promise<Reply> => {
   const { submission, files, fault, certificates } = view;
   const signForm = (part: SubmissionPart, replaces?: string) => {

@@ -5,7 +5,7 @@ import type { PageRequest } from "../../platform/page.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { extractQuestions } from "../consultation/questions.rules.ts";
 import { buildMailsForHolders } from "../dossier/recipients.ts";
@@ -47,7 +47,7 @@ export async function askUnit(
   return serveForm(request, {
     form: unitQuestionForm(pageContext.language),
     render: (state) => AskUnitPage({ ...pageProps, form: state }),
-    save: async ({ question }, posted) => {
+    save: async ({ question }) => {
       const { outcome, mailCount } = await recordQuestionOrAnswer(
         deps,
         nomination.id,
@@ -56,8 +56,7 @@ export async function askUnit(
         (current, number, from) =>
           buildUnitQuestionMails(deps, current, { number, text: question, from }),
       );
-      if (outcome === "over")
-        return htmlReply(pageContext, AskUnitPage, { ...pageProps, form: posted }, 409);
+      if (outcome === "over") return { errors: {}, status: 409 };
       return `${pagePathname(pageContext)}?said=${outcome === "said" && mailCount === 0 ? "nobody" : "asked"}`;
     },
   });

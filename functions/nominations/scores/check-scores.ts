@@ -5,7 +5,7 @@ import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
@@ -14,6 +14,7 @@ import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
 import { crossCheckForm, toGivenPoints } from "../scoring/points-form.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "../scoring/scores.rules.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 
 type LinkRequest = Pick<PageRequest, "form" | "pageContext" | "method"> & {
   readonly token: string;
@@ -34,8 +35,9 @@ const dependencies = [
  */
 export async function checkScores(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, method, token, form }: LinkRequest,
+  request: LinkRequest,
 ): Promise<Reply> {
+  const { pageContext, method, token, form } = request;
   const resolved = await resolveLink(deps, token, "scores");
   const { link } = resolved;
   return retryOnConflict(async () => {
@@ -57,29 +59,22 @@ export async function checkScores(
     if (nomination.state !== "in-stage") return showDeadLink(deps, pageContext, "superseded");
     const files = currentFiles(await deps.nominations.listFiles(nomination.id));
     const pageProps = { nomination, sheet, files, due: link.expires };
-    const definition = crossCheckForm(pageContext.language, sheet.lines);
-    if (method === "GET")
-      return htmlReplyWithFrames(pageContext, CheckScoresPage, {
-        ...pageProps,
-        form: definition.blank(),
-      });
-    const parsed = definition.parse(form);
-    if (!parsed.values)
-      return htmlReplyWithFrames(
-        pageContext,
-        CheckScoresPage,
-        { ...pageProps, form: parsed },
-        parsed.status,
-      );
-    const scoreSheet = withGivenPoints(sheet, "checked", toGivenPoints(parsed.values, sheet.lines));
-    const at = deps.clock.now();
-    const score = String(sumScoreColumn(scoreSheet.lines, "checked"));
-    await deps.nominations.save({
-      before: nomination,
-      after: { ...nomination, scoreSheet, updatedAt: at },
-      events: [{ kind: "scores-checked", at, actor: actorFromSeat(link), facts: { score } }],
+    return serveForm(request, {
+      form: crossCheckForm(pageContext.language, sheet.lines),
+      show: (state, status) =>
+        htmlReplyWithFrames(pageContext, CheckScoresPage, { ...pageProps, form: state }, status),
+      save: async (values) => {
+        const scoreSheet = withGivenPoints(sheet, "checked", toGivenPoints(values, sheet.lines));
+        const at = deps.clock.now();
+        const score = String(sumScoreColumn(scoreSheet.lines, "checked"));
+        await deps.nominations.save({
+          before: nomination,
+          after: { ...nomination, scoreSheet, updatedAt: at },
+          events: [{ kind: "scores-checked", at, actor: actorFromSeat(link), facts: { score } }],
+        });
+        return pageContext.path;
+      },
     });
-    return seeOther(pageContext.path);
   });
 }
 

@@ -17,6 +17,7 @@ import { ObjectionOutcomePage, ObjectionFormPage } from "./object.page.tsx";
 import { objectionFormMessages } from "./object.messages.ts";
 import { maxObjectionsPerHour, formatObjectionText, objectionForm } from "./object.rules.ts";
 import { raiseObjection } from "./raise-objection.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 
 const dependencies = [
   providers.clock,
@@ -59,89 +60,71 @@ export async function objectToNominee(
   const formPath = pagePathname(pageContext);
   const formInput = { ...carryInput(unchecked), email: form.get("email") ?? "" };
   const unit = await deps.registry.findOrganisation(nomination.nominee.organisationId);
-  const pageProps = { nomination, unit: unit?.name ?? "", form: unchecked };
+  const pageProps = { nomination, unit: unit?.name ?? "" };
   const verificationProps = { paths: { form: formPath, code: formPath }, formInput };
-  if (method === "GET") {
-    const code = query.get("code");
-    if (code !== null)
-      return htmlReply(pageContext, VerifyEmailPage, {
-        ...verificationProps,
-        code: sanitiseLinkCode(code),
-      });
-    return withBrowserCookie(
-      request,
-      deps.random,
-      await htmlReply(pageContext, ObjectionFormPage, pageProps),
-    );
+  const linkCode = method === "GET" ? query.get("code") : null;
+  if (linkCode !== null) {
+    const code = sanitiseLinkCode(linkCode);
+    return htmlReply(pageContext, VerifyEmailPage, { ...verificationProps, code });
   }
-  if (form.has("change")) return htmlReply(pageContext, ObjectionFormPage, pageProps);
-  if (form.has("code")) {
-    const verification = await redeemVerificationCode(deps, "object", request);
-    const objection = typeof verification === "string" ? undefined : verification.objecting;
-    if (typeof verification === "string" || objection?.nominationId !== nomination.id) {
-      const failure = typeof verification === "string" ? verification : "code";
-      const code = form.get("code") ?? "";
-      return htmlReply(
-        pageContext,
-        VerifyEmailPage,
-        { ...verificationProps, code, refused: failure },
-        failure === "code" ? 422 : 429,
+  const isGoingBack = form.has("change");
+  if (form.has("code") && !isGoingBack)
+    return redeemCode(deps, request, pageProps, verificationProps);
+  const reply = await serveForm(request, {
+    form: definition,
+    isGoingBack,
+    render: (state) => ObjectionFormPage({ ...pageProps, form: state }),
+    save: async (values) => {
+      const { email, name } = values;
+      const objecting = { nominationId: nomination.id, name, text: formatObjectionText(values) };
+      const url = `${deps.publicUrl}${formPath}`;
+      const codeRequest = await sendVerificationCode(
+        deps,
+        "object",
+        request,
+        { email, returnTo: formPath, objecting },
+        (mailId, expires) => objectionCodeMail(mailId, email, { url, expires }),
       );
-    }
-    const { text: what, name } = objection;
-    const unsaved = definition.blank({ what, name, email: verification.email });
-    if (!(await isWithinRateLimits(deps, verification.email, nomination.id))) {
-      const restored = withErrors(unsaved, {
-        email: objectionFormMessages[language].errors.busy,
-      });
-      return htmlReply(pageContext, ObjectionFormPage, { ...pageProps, form: restored }, 429);
-    }
-    const result = await raiseObjection(deps, objection, verification.email);
-    return result === "sent"
-      ? seeOther(`${formPath}?said=sent`)
-      : htmlReply(
-          pageContext,
-          ObjectionOutcomePage,
-          { outcome: result, unsaved },
-          result === "over" ? 410 : 409,
-        );
+      if (codeRequest.outcome !== "sent") {
+        const errors = { email: verifyEmailMessages[language].errors[codeRequest.outcome] };
+        return { errors, status: codeRequest.status };
+      }
+      const props = { ...verificationProps, formInput: { ...formInput, email } };
+      return {
+        ...(await htmlReply(pageContext, VerifyEmailPage, props)),
+        cookies: codeRequest.cookies,
+      };
+    },
+  });
+  return method === "GET" ? withBrowserCookie(request, deps.random, reply) : reply;
+}
+
+/** Raises the objection that was stored with the posted code. */
+async function redeemCode(
+  deps: ObjectToNomineeDeps,
+  request: PageRequest,
+  pageProps: Omit<Parameters<typeof ObjectionFormPage>[0], "form">,
+  verificationProps: Parameters<typeof VerifyEmailPage>[0],
+): Promise<Reply> {
+  const { pageContext, form } = request;
+  const { language } = pageContext;
+  const verification = await redeemVerificationCode(deps, "object", request);
+  const objection = typeof verification === "string" ? undefined : verification.objecting;
+  if (typeof verification === "string" || objection?.nominationId !== pageProps.nomination.id) {
+    const refused = typeof verification === "string" ? verification : "code";
+    const props = { ...verificationProps, code: form.get("code") ?? "", refused } as const;
+    return htmlReply(pageContext, VerifyEmailPage, props, refused === "code" ? 422 : 429);
   }
-  const parsed = definition.parse(form);
-  if (!parsed.values)
-    return htmlReply(pageContext, ObjectionFormPage, { ...pageProps, form: parsed }, 422);
-  const { email, name } = parsed.values;
-  const objection = {
-    nominationId: nomination.id,
-    name,
-    text: formatObjectionText(parsed.values),
-  };
-  const verification = { email, returnTo: formPath, objecting: objection };
-  const codeRequest = await sendVerificationCode(
-    deps,
-    "object",
-    request,
-    verification,
-    (mailId, expires) =>
-      objectionCodeMail(mailId, email, { url: `${deps.publicUrl}${formPath}`, expires }),
-  );
-  if (codeRequest.outcome !== "sent") {
-    const refused = withErrors(parsed, {
-      email: verifyEmailMessages[language].errors[codeRequest.outcome],
-    });
-    return htmlReply(
-      pageContext,
-      ObjectionFormPage,
-      { ...pageProps, form: refused },
-      codeRequest.status,
-    );
+  const { text: what, name, nominationId } = objection;
+  const unsaved = objectionForm(language).blank({ what, name, email: verification.email });
+  if (!(await isWithinRateLimits(deps, verification.email, nominationId))) {
+    const restored = withErrors(unsaved, { email: objectionFormMessages[language].errors.busy });
+    return htmlReply(pageContext, ObjectionFormPage, { ...pageProps, form: restored }, 429);
   }
-  return {
-    ...(await htmlReply(pageContext, VerifyEmailPage, {
-      ...verificationProps,
-      formInput: { ...formInput, email },
-    })),
-    cookies: codeRequest.cookies,
-  };
+  const outcome = await raiseObjection(deps, objection, verification.email);
+  if (outcome === "sent") return seeOther(`${pagePathname(pageContext)}?said=sent`);
+  const status = outcome === "over" ? 410 : 409;
+  return htmlReply(pageContext, ObjectionOutcomePage, { outcome, unsaved }, status);
 }
 
 /**

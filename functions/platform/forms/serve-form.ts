@@ -17,7 +17,12 @@ type Refusal<F extends Fields> = { readonly errors: FieldMessages<F>; readonly s
 /** The path to redirect to, a refusal, or any other reply. */
 type SaveResult<F extends Fields> = string | Refusal<F> | Reply;
 
-type FormSpec<F extends Fields> = {
+/** Use `show` if the page loads data of its own or needs other headers. */
+type FormView<F extends Fields> =
+  | { readonly render: (form: FormState<F>) => Markup }
+  | { readonly show: (form: FormState<F>, status: number) => Promise<Reply> };
+
+type FormSpec<F extends Fields> = FormView<NoInfer<F>> & {
   readonly form: FormDefinition<F>;
   /** The values that the form edits. With them, a concurrent edit is detected. */
   readonly stored?: FieldInput<NoInfer<F>> | undefined;
@@ -25,7 +30,6 @@ type FormSpec<F extends Fields> = {
   readonly defaults?: FieldInput<NoInfer<F>> | undefined;
   /** The user came back from a later step, so the input is shown without errors and not saved. */
   readonly isGoingBack?: boolean;
-  readonly render: (form: FormState<F>) => Markup;
   /** Must be idempotent, because a form can arrive twice. */
   readonly save: (values: Values<F>, posted: FormState<F>) => Promise<SaveResult<NoInfer<F>>>;
 };
@@ -36,10 +40,12 @@ type FormSpec<F extends Fields> = {
  */
 export async function serveForm<F extends Fields>(
   request: Pick<PageRequest, "method" | "form" | "pageContext">,
-  { form, stored, defaults, isGoingBack, render, save }: FormSpec<F>,
+  { form, stored, defaults, isGoingBack, save, ...view }: FormSpec<F>,
 ): Promise<Reply> {
-  const show = (state: FormState<F>, status?: number) =>
-    htmlReply(request.pageContext, render, state, status);
+  const show = (state: FormState<F>, status = 200) =>
+    "show" in view
+      ? view.show(state, status)
+      : htmlReply(request.pageContext, view.render, state, status);
   if (request.method === "GET") {
     const input = toFormInput({ ...stored, ...defaults });
     return show({ ...(stored ? form.edit(stored) : form.blank()), input });

@@ -2,7 +2,7 @@ import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import { withErrors } from "../../platform/forms/form.rules.ts";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
@@ -17,6 +17,7 @@ import { DeputyPage, DeputyReviewPage, NamedDeputyPage } from "./deputy.page.tsx
 import { deputyMessages } from "./deputy.messages.ts";
 import { deputyForm, type DeputyFormError, takeBackForm } from "./deputy.rules.ts";
 import { withdrawDeputy, prepareMandate, nameDeputy } from "./give-mandate.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
   readonly token: string;
@@ -46,7 +47,24 @@ export async function nameDeputyRoute(
     return showBallotStatus(deps, context, outcome, status);
   }
   if (byDeputy || absenceRuleFor(session).deputies === "none") return seeOther(ballotPath(context));
-  return request.method === "POST" ? handleDeputyPost(deps, context) : showDeputyPage(context);
+  const step = request.form.getAll("step").join();
+  if (step === "take-back") return takeBack(deps, context);
+  if (!mandate) return serveDeputyForm(deps, context, step);
+  const showNamed = (namedStatus: number, form?: StateOf<typeof takeBackForm>) =>
+    htmlReply(
+      pageContext,
+      NamedDeputyPage,
+      { session, mandate, ...(form && { form }) },
+      namedStatus,
+    );
+  if (request.method === "GET") return showNamed(200);
+  if (step === "") return showNamed(422, takeBackForm(pageContext.language).parse(request.form));
+  // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw
+  // the current one first.
+  const { values } = deputyForm(pageContext.language).parse(request.form);
+  return step === "name" && values?.email === mandate.email
+    ? serveDeputyForm(deps, context, step)
+    : showNamed(409);
 }
 
 const ballotPath = ({ request }: DeputyContext): string => routes.ballot(request.token);
@@ -70,88 +88,66 @@ const showBallotStatus = async (
   );
 };
 
-const showDeputyPage = ({
-  session,
-  mandate,
-  request: { pageContext },
-}: DeputyContext): Promise<Reply> =>
-  mandate
-    ? htmlReply(pageContext, NamedDeputyPage, { session, mandate })
-    : htmlReply(pageContext, DeputyPage, {
-        session,
-        rule: absenceRuleFor(session),
-        form: deputyForm(pageContext.language).blank(),
-      });
-
-const handleDeputyPost = async (
+async function takeBack(
   deps: Parameters<typeof nameDeputy>[0],
   context: DeputyContext,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { session, voter, mandate, request } = context;
-  const { pageContext, form } = request;
-  const rule = absenceRuleFor(session);
-  const step = form.getAll("step").join();
-  if (step === "" && mandate) {
-    const unticked = takeBackForm(pageContext.language).parse(form);
-    return htmlReply(pageContext, NamedDeputyPage, { session, mandate, form: unticked }, 422);
+  if (!mandate) return seeOther(ballotPath(context));
+  // The mandate shown on the form may have been replaced since.
+  if (request.form.get("mandate") !== mandate.id)
+    return htmlReply(request.pageContext, NamedDeputyPage, { session, mandate }, 409);
+  const outcome = await withdrawDeputy(deps, session, voter, mandate);
+  if (outcome === "already-cast") return showBallotStatus(deps, context, "by-deputy", 409);
+  if (outcome === "closed") return showBallotStatus(deps, context, "closed", 409);
+  return seeOther(ballotPath(context));
+}
+
+function serveDeputyForm(
+  deps: Parameters<typeof nameDeputy>[0],
+  context: DeputyContext,
+  step: string,
+): Promise<Reply> {
+  const { session, voter, request } = context;
+  const { pageContext } = request;
+  const definition = deputyForm(pageContext.language);
+  const props = { session, rule: absenceRuleFor(session) };
+  if (request.method === "POST" && !["edit", "review", "name"].includes(step)) {
+    const form = { ...definition.blank(), input: request.form };
+    return htmlReply(pageContext, DeputyPage, { ...props, form, notOffered: true }, 400);
   }
-  if (step === "take-back") {
-    if (!mandate) return seeOther(ballotPath(context));
-    // The mandate shown on the form may have been replaced since.
-    if (form.get("mandate") !== mandate.id)
-      return htmlReply(pageContext, NamedDeputyPage, { session, mandate }, 409);
-    const outcome = await withdrawDeputy(deps, session, voter, mandate);
-    if (outcome === "already-cast") return showBallotStatus(deps, context, "by-deputy", 409);
-    if (outcome === "closed") return showBallotStatus(deps, context, "closed", 409);
-    return seeOther(ballotPath(context));
-  }
-  const parsed = deputyForm(pageContext.language).parse(form);
-  const { values } = parsed;
-  // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw
-  // the current one first.
-  if (mandate && (step !== "name" || values?.email !== mandate.email)) {
-    return htmlReply(pageContext, NamedDeputyPage, { session, mandate }, 409);
-  }
-  const props = { session, rule, form: { ...parsed, errors: [] } };
-  if (step === "edit") return htmlReply(pageContext, DeputyPage, props);
-  if (step !== "review" && step !== "name")
-    return htmlReply(pageContext, DeputyPage, { ...props, notOffered: true }, 400);
-  if (!values) return htmlReply(pageContext, DeputyPage, { ...props, form: parsed }, 422);
-  const refuse = ({ field, problem }: DeputyFormError) => {
-    const message = deputyMessages[pageContext.language].errors[problem];
-    return htmlReply(
-      pageContext,
-      DeputyPage,
-      { ...props, form: withErrors(parsed, { [field]: message }) },
-      422,
-    );
-  };
-  if (step === "review") {
-    const mandates = await loadMandates(deps, session, session.round);
-    const prepared = await prepareMandate(deps, { session, mandates }, voter, values);
-    if (prepared.error) return refuse(prepared.error);
-    return htmlReply(pageContext, DeputyReviewPage, {
-      session,
-      member: voter,
-      mandate: prepared.mandate,
-      form: values,
-    });
-  }
-  const result = await nameDeputy(deps, session, voter, values);
-  switch (result.outcome) {
-    case "refused":
-      return refuse(result.error);
-    case "named":
-      return result.mandate.email === values.email
-        ? seeOther(pagePathname(pageContext))
-        : htmlReply(pageContext, NamedDeputyPage, { session, mandate: result.mandate }, 409);
-    case "seat-passed":
-      return showDeadLink(deps, pageContext, "role-passed");
-    case "already-cast":
-    case "closed":
-      return showBallotStatus(deps, context, result.outcome, 409);
-  }
-};
+  const refuse = ({ field, problem }: DeputyFormError) => ({
+    errors: { [field]: deputyMessages[pageContext.language].errors[problem] },
+  });
+  return serveForm(request, {
+    form: definition,
+    isGoingBack: step === "edit",
+    render: (form) => DeputyPage({ ...props, form }),
+    save: async (values) => {
+      if (step === "review") {
+        const mandates = await loadMandates(deps, session, session.round);
+        const prepared = await prepareMandate(deps, { session, mandates }, voter, values);
+        if (prepared.error) return refuse(prepared.error);
+        const review = { session, member: voter, mandate: prepared.mandate, form: values };
+        return htmlReply(pageContext, DeputyReviewPage, review);
+      }
+      const result = await nameDeputy(deps, session, voter, values);
+      switch (result.outcome) {
+        case "refused":
+          return refuse(result.error);
+        case "named":
+          return result.mandate.email === values.email
+            ? pagePathname(pageContext)
+            : htmlReply(pageContext, NamedDeputyPage, { session, mandate: result.mandate }, 409);
+        case "seat-passed":
+          return showDeadLink(deps, pageContext, "role-passed");
+        case "already-cast":
+        case "closed":
+          return showBallotStatus(deps, context, result.outcome, 409);
+      }
+    },
+  });
+}
 
 export const handler = page({
   name: "name-deputy",

@@ -1,14 +1,14 @@
-import { Id } from "../../../schemas/primitives.ts";
+import { Id, type Language } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import * as providers from "../../adapters/providers.ts";
-import { type FormState, toFormInput } from "../../platform/forms/form.rules.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { newMeetingPath } from "../session/bloc-paths.rules.ts";
 import { listOpenableBodies, type SessionBody } from "../session/session-body.rules.ts";
@@ -34,6 +34,7 @@ import {
 } from "../schedule/session-form.rules.ts";
 import { openSession } from "./start-session.ts";
 import { type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 
 type OpenSessionRequest = Pick<
   SignedInRequest,
@@ -81,60 +82,72 @@ export async function openSessionRoute(
     throw new Forbidden(
       `The viewer may not open a session of the requested body in season ${season.id}`,
     );
+  const { language } = request.pageContext;
+  const definition = openSessionForm(language);
+  // Only opening a session needs the earlier ones, so a GET reads less.
   if (method === "GET") {
-    const context = {
-      request,
-      season,
-      body,
-      waiting: await loadWaitingList(deps, season, body),
-    };
-    return showForm(deps, context, deps.random.id("s"), defaultForm(deps, context), []);
+    const waiting = await loadWaitingList(deps, season, body);
+    const blank = definition.blank({
+      title: suggestSessionTitle({ season, body: body.kind }),
+      date: suggestClosingDay(deps.clock.now()),
+      time: "17:00",
+      nominations: waiting.nominations.map(({ id }) => id),
+    });
+    return showForm(deps, { request, season, body, waiting }, deps.random.id("s"), blank, 200);
   }
   const waiting = await loadWaitingListWithHistory(deps, season, body);
   const context = { request, season, body, waiting };
+  const id = parseSessionId(form);
+  const step = form.getAll("step").join();
+  return serveForm(request, {
+    form: definition,
+    isGoingBack: step === "edit",
+    show: (state, status) => showForm(deps, context, id, state, status),
+    save: async (values, posted) => {
+      const refuse = (errors: readonly SessionFormError[]) =>
+        showForm(deps, context, id, { ...posted, errors: explainErrors(errors, language) }, 422);
+      const opening = {
+        id,
+        season,
+        body,
+        waiting,
+        openedBy: viewer.person.id,
+        form: toSessionForm(values),
+      };
+      if (step !== "open") {
+        const prepared = await prepareSession(deps, opening);
+        return prepared.outcome === "prepared"
+          ? showPreview(context, opening.form, prepared)
+          : refuse(prepared.errors);
+      }
+      const result = await openSession(deps, opening);
+      if (result.outcome === "refused") return refuse(result.errors);
+      const noticeQuery = result.outcome === "elsewhere" ? "?said=elsewhere" : "";
+      return `${routes.session(result.session.id)}${noticeQuery}`;
+    },
+  });
+}
+
+const parseSessionId = (form: URLSearchParams): Id => {
   const id = Id.safeParse(form.get("id"));
   if (!id.success || !id.data.startsWith("s-"))
     throw new InvalidInput("The form field id is not a valid session id");
-  const { language } = request.pageContext;
-  const step = form.getAll("step").join();
-  if (step === "edit") return showForm(deps, context, id.data, form, []);
-  const parsed = openSessionForm(language).parse(form);
-  if (!parsed.values) return showForm(deps, context, id.data, form, parsed.errors);
-  const formInput = toSessionForm(parsed.values);
+  return id.data;
+};
+
+const explainErrors = (
+  errors: readonly SessionFormError[],
+  language: Language,
+): FormState["errors"] => {
   const messages = {
     ...openingMessages[language].form.errors,
     ...meetingMessages[language].errors,
   };
-  const refuse = (errors: readonly SessionFormError[]) =>
-    showForm(
-      deps,
-      context,
-      id.data,
-      form,
-      errors.map(({ field, problem, names = [] }) => ({
-        field,
-        message: messages[problem](names.join("; ")),
-      })),
-    );
-  const opening = {
-    id: id.data,
-    season,
-    body,
-    waiting,
-    openedBy: viewer.person.id,
-    form: formInput,
-  };
-  if (step === "open") {
-    const result = await openSession(deps, opening);
-    if (result.outcome === "refused") return refuse(result.errors);
-    const noticeQuery = result.outcome === "elsewhere" ? "?said=elsewhere" : "";
-    return seeOther(`${routes.session(result.session.id)}${noticeQuery}`);
-  }
-  const prepared = await prepareSession(deps, opening);
-  return prepared.outcome === "prepared"
-    ? showPreview(context, formInput, prepared)
-    : refuse(prepared.errors);
-}
+  return errors.map(({ field, problem, names = [] }) => ({
+    field,
+    message: messages[problem](names.join("; ")),
+  }));
+};
 
 const showPreview = (
   { request, season }: FormContext,
@@ -154,20 +167,12 @@ const showPreview = (
 const bodyDisplayName = ({ request, body }: FormContext): string =>
   body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;
 
-const defaultForm = ({ clock }: Pick<Deps, "clock">, context: FormContext): URLSearchParams =>
-  toFormInput({
-    title: suggestSessionTitle({ season: context.season, body: context.body.kind }),
-    date: suggestClosingDay(clock.now()),
-    time: "17:00",
-    nominations: context.waiting.nominations.map(({ id }) => id),
-  });
-
 const showForm = async (
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   context: FormContext,
   formId: string,
-  input: URLSearchParams,
-  errors: FormState["errors"],
+  { input, errors }: FormState,
+  status: number,
 ): Promise<Reply> => {
   const { request, season, body, waiting } = context;
   const day = toLocalDate(deps.clock.now());
@@ -199,7 +204,7 @@ const showForm = async (
       errors,
     },
   };
-  return htmlReply(request.pageContext, OpenSessionPage, props, errors.length > 0 ? 422 : 200);
+  return htmlReply(request.pageContext, OpenSessionPage, props, status);
 };
 
 export const handler = page({
