@@ -101,7 +101,7 @@ describe("an invocation ends", () => {
   it("with a fresh instance after a timeout", async () => {
     expect(await misbehave("count")).toBe(1);
     expect(await misbehave("count")).toBe(2);
-    await expect(misbehave("hang")).rejects.toThrow();
+    await expect(misbehave("hang")).rejects.toThrow(/timed out/);
     expect(await misbehave("count")).toBe(1);
   });
 });

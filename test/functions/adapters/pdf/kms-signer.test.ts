@@ -72,8 +72,12 @@ describe("signing with a key in KMS", () => {
     const signer = kmsSigner("alias/decisions", undefined, clientFor("Reader"));
     const pdf = await drawDecision(flagDecision());
     commands.length = 0;
-    await expect(signPdf({ pdf, signer, ...signatureInfo })).rejects.toThrow();
-    await expect(signPdf({ pdf, signer, ...signatureInfo })).rejects.toThrow();
+    await expect(signPdf({ pdf, signer, ...signatureInfo })).rejects.toMatchObject({
+      name: "AccessDeniedException",
+    });
+    await expect(signPdf({ pdf, signer, ...signatureInfo })).rejects.toMatchObject({
+      name: "AccessDeniedException",
+    });
     expect(commands).toEqual(["GetPublicKeyCommand", "GetPublicKeyCommand"]);
   });
 });

@@ -108,6 +108,8 @@ describe("a question to the unit", () => {
     expect((await askAs("desk")).status).toBe(303);
     expect(deps.mailedTokens("question", "hoa")).toHaveLength(1);
     expect((await answer({ to: "1", "answer-1": "" })).alerts.join()).toContain("Ghi câu trả lời");
-    await expect(answer({ to: "7", "answer-7": "Không" })).rejects.toThrow();
+    await expect(answer({ to: "7", "answer-7": "Không" })).rejects.toMatchObject({
+      name: "NotFound",
+    });
   });
 });
