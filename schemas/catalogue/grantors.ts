@@ -11,8 +11,7 @@ export const awardGrantors = {
 
 export type AwardGrantor = keyof typeof awardGrantors;
 
-export const isAwardGrantor = (text: string): text is AwardGrantor =>
-  Object.hasOwn(awardGrantors, text);
+const isAwardGrantor = (text: string): text is AwardGrantor => Object.hasOwn(awardGrantors, text);
 
 export const awardGrantorCodes: readonly AwardGrantor[] =
   Object.keys(awardGrantors).filter(isAwardGrantor);

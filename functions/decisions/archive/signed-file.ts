@@ -79,7 +79,7 @@ export async function loadVerifiedDecision(
     (decision?.amendedBy ?? []).filter(
       ({ by }) => !amendmentDocuments.some(({ record }) => record.decisionId === by),
     ),
-    loadLegacyAmendment(deps, paper),
+    (amendment) => loadLegacyAmendment(deps, paper, amendment),
   );
   const amendedBy = [
     ...amendmentDocuments.flatMap((a) => amendmentFromSignedDocument(a) ?? []),
@@ -121,16 +121,18 @@ const hasUnlistedLegacyAmendment = async (
 };
 
 /** Reads an amendment from its own file. Data format 1 stored no copy in the amended decision's folder. */
-const loadLegacyAmendment =
-  (deps: SignedFileDeps & Pick<Deps, "decisions">, { record }: SignedDocument) =>
-  async ({ by }: AmendmentSummary): Promise<AmendmentSummary[]> => {
-    const amending = await deps.decisions.find(by);
-    const file = amending?.file && (await readSignedFile(deps, amending.file));
-    const paper = file && (await attachSignedRecord(deps, file, amending));
-    const mark =
-      paper?.record.amends?.decisionId === record.decisionId && amendmentFromSignedDocument(paper);
-    return mark ? [mark] : [];
-  };
+async function loadLegacyAmendment(
+  deps: SignedFileDeps & Pick<Deps, "decisions">,
+  { record }: SignedDocument,
+  { by }: AmendmentSummary,
+): Promise<AmendmentSummary[]> {
+  const amending = await deps.decisions.find(by);
+  const file = amending?.file && (await readSignedFile(deps, amending.file));
+  const paper = file && (await attachSignedRecord(deps, file, amending));
+  const mark =
+    paper?.record.amends?.decisionId === record.decisionId && amendmentFromSignedDocument(paper);
+  return mark ? [mark] : [];
+}
 
 /**
  * A signed document with its record. A file of data format 1 embeds no record, so the document is composed again

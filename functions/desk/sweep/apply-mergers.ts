@@ -54,7 +54,7 @@ export async function applyAllianceMergers(
   }
   return (open) =>
     mapInBatches(open, async (nomination) => {
-      const apply = () => transferNomination(deps, successors)(nomination);
+      const apply = () => transferNomination(deps, successors, nomination);
       return (await attempt("Apply merger to nomination", apply, nomination.id)) ?? nomination;
     });
 }

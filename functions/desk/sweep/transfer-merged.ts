@@ -159,54 +159,51 @@ const mergerReason = (predecessor: Organisation, successor: Organisation) =>
  * Transfers an open nomination to the successor alliance. The new holder is notified through the
  * daily digest.
  */
-export const transferNomination =
-  (deps: MergerDeps, successors: SuccessorMap) =>
-  async (nomination: Nomination): Promise<Nomination> => {
-    const { nominations, registry, mailer, clock } = deps;
-    const { holder, allianceId, ownerId, id, visit } = nomination;
-    if (
-      !holder ||
-      ![holder.organisationId, allianceId, ownerId].some((organisationId) =>
-        successors.has(organisationId),
-      )
+export async function transferNomination(
+  deps: MergerDeps,
+  successors: SuccessorMap,
+  nomination: Nomination,
+): Promise<Nomination> {
+  const { nominations, registry, mailer, clock } = deps;
+  const { holder, allianceId, ownerId, id, visit } = nomination;
+  if (
+    !holder ||
+    ![holder.organisationId, allianceId, ownerId].some((organisationId) =>
+      successors.has(organisationId),
     )
-      return nomination;
-    const at = clock.now();
-    const after = nominationAfterMergers(nomination, successors);
-    const next = seatAfterMergers(holder, successors);
-    const stage = await nominations.findStage(id, visit);
-    const keepsHolder =
-      next.organisationId === holder.organisationId ||
-      // A seat still held at the old alliance belongs to a voter in an unfinished vote.
-      (await registry.listSeatHolders(holder, toLocalDate(at))).length > 0;
-    if (keepsHolder || !stage || stage.answer) {
-      const moved = keepsHolder ? after : { ...after, holder: next };
-      return JSON.stringify(moved) === JSON.stringify(nomination)
-        ? nomination
-        : nominations.save({ before: nomination, after: moved, events: [] });
-    }
-    const predecessor = await registry.findOrganisation(holder.organisationId);
-    const successor = successors.get(holder.organisationId);
-    const reason = predecessor && successor ? mergerReason(predecessor, successor) : "";
-    const reassignment = applyReassignment(after, stage, next, {
-      actor: { kind: "system" },
-      at,
-      reason,
-    });
-    const occasion = `m${toLocalDate(at).replaceAll("-", "")}`;
-    const mails = await buildNoReviewerAlerts(
-      deps,
-      reassignment.after,
-      reassignment.stage,
-      occasion,
-    );
-    const saved = await nominations.save({
-      before: nomination,
-      after: reassignment.after,
-      events: [reassignment.event],
-      stage: reassignment.stage,
-      mails,
-    });
-    await mailer.sendQueued(...mails);
-    return saved;
-  };
+  )
+    return nomination;
+  const at = clock.now();
+  const after = nominationAfterMergers(nomination, successors);
+  const next = seatAfterMergers(holder, successors);
+  const stage = await nominations.findStage(id, visit);
+  const keepsHolder =
+    next.organisationId === holder.organisationId ||
+    // A seat still held at the old alliance belongs to a voter in an unfinished vote.
+    (await registry.listSeatHolders(holder, toLocalDate(at))).length > 0;
+  if (keepsHolder || !stage || stage.answer) {
+    const moved = keepsHolder ? after : { ...after, holder: next };
+    return JSON.stringify(moved) === JSON.stringify(nomination)
+      ? nomination
+      : nominations.save({ before: nomination, after: moved, events: [] });
+  }
+  const predecessor = await registry.findOrganisation(holder.organisationId);
+  const successor = successors.get(holder.organisationId);
+  const reason = predecessor && successor ? mergerReason(predecessor, successor) : "";
+  const reassignment = applyReassignment(after, stage, next, {
+    actor: { kind: "system" },
+    at,
+    reason,
+  });
+  const occasion = `m${toLocalDate(at).replaceAll("-", "")}`;
+  const mails = await buildNoReviewerAlerts(deps, reassignment.after, reassignment.stage, occasion);
+  const saved = await nominations.save({
+    before: nomination,
+    after: reassignment.after,
+    events: [reassignment.event],
+    stage: reassignment.stage,
+    mails,
+  });
+  await mailer.sendQueued(...mails);
+  return saved;
+}

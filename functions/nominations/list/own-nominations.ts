@@ -19,7 +19,7 @@ export function loadOwnNominations(
     const [{ items, next }, returned] = await Promise.all([
       nominations
         .listByOwner(organisationId, cursor)
-        .then(skipPastLists(nominations, maxListsSkipped)),
+        .then((page) => skipPastLists(nominations, page, maxListsSkipped)),
       cursor === undefined ? nominations.listByHolder(seat) : undefined,
     ]);
     const listedIds = new Set(items.map(({ id }) => id));
@@ -37,17 +37,18 @@ const maxListsSkipped = 3;
  * Extends a page that ends inside a people list with the nominations older than that list, which is
  * shown as one row.
  */
-const skipPastLists =
-  (nominations: Deps["nominations"], skipsLeft: number) =>
-  async (page: Page<Nomination>): Promise<Page<Nomination>> => {
-    const last = page.items.at(-1);
-    if (skipsLeft === 0 || page.next === undefined || !last || currentListId(last) === undefined)
-      return page;
-    const older = await nominations
-      .listByOwner(last.ownerId, { before: last.createdAt })
-      .then(skipPastLists(nominations, skipsLeft - 1));
-    return { ...older, items: [...page.items, ...older.items] };
-  };
+async function skipPastLists(
+  nominations: Deps["nominations"],
+  page: Page<Nomination>,
+  skipsLeft: number,
+): Promise<Page<Nomination>> {
+  const last = page.items.at(-1);
+  if (skipsLeft === 0 || page.next === undefined || !last || currentListId(last) === undefined)
+    return page;
+  const next = await nominations.listByOwner(last.ownerId, { before: last.createdAt });
+  const older = await skipPastLists(nominations, next, skipsLeft - 1);
+  return { ...older, items: [...page.items, ...older.items] };
+}
 
 /**
  * Loads the nominations held by the alliances for which the viewer reviews, ordered by due date.

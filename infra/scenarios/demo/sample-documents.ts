@@ -20,7 +20,7 @@ export const readSampleDossier = (nominee: string, award: AwardCode): DossierFil
   readSampleDocuments(join(import.meta.dirname, "data/dossiers", award, nominee));
 
 /** Reads the sample documents that a folder's `files.json` lists. */
-export const readSampleDocuments = (folder: string): DossierFile[] =>
+const readSampleDocuments = (folder: string): DossierFile[] =>
   FileList.parse(JSON.parse(readFileSync(join(folder, "files.json"), "utf8"))).map(
     ({ file, ...metadata }) => ({ ...metadata, bytes: readFileSync(join(folder, file)) }),
   );

@@ -39,7 +39,7 @@ export async function openReviewedFile(
   const { token, params, pageContext } = request;
   const open = fileOpenerFor(deps, request);
   if (params["seen"] === sharedDocumentsSegment)
-    return redirectToSharedDocument(deps, open)(request);
+    return redirectToSharedDocument(deps, request, open);
   const review = await loadReview(deps, reviewAddressFromParams(token, params));
   if (review.outcome === "dead") return showDeadLink(deps, pageContext, review.why);
   const submissionFile = parseSubmissionFileName(params["file"]);

@@ -15,21 +15,20 @@ export const sharedDocumentsSegment = "all";
 type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
 
 /** Redirects a reviewer to a document shared by everyone on a people list. */
-export const redirectToSharedDocument =
-  (
-    deps: Pick<
-      Deps,
-      "clock" | "hasher" | "files" | "links" | "nominations" | "peopleLists" | "registry"
-    >,
-    open: FileOpener,
-  ) =>
-  async ({ token, params, pageContext }: LinkRequest): Promise<Reply> => {
-    const resolved = await resolveReviewerLink(deps, token);
-    if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
-    const { list } = await loadListForReviewer(deps, resolved.link, params["nomination"]);
-    const listFiles = await deps.peopleLists.listFiles(list.id);
-    const file = listFiles.find(({ id, removed }) => id === params["file"] && !removed);
-    if (file?.state !== "accepted")
-      throw new NotFound(`The requested file was not found in people list ${list.id}`);
-    return open(file, await deps.files.createViewUrl(file));
-  };
+export async function redirectToSharedDocument(
+  deps: Pick<
+    Deps,
+    "clock" | "hasher" | "files" | "links" | "nominations" | "peopleLists" | "registry"
+  >,
+  { token, params, pageContext }: LinkRequest,
+  open: FileOpener,
+): Promise<Reply> {
+  const resolved = await resolveReviewerLink(deps, token);
+  if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+  const { list } = await loadListForReviewer(deps, resolved.link, params["nomination"]);
+  const listFiles = await deps.peopleLists.listFiles(list.id);
+  const file = listFiles.find(({ id, removed }) => id === params["file"] && !removed);
+  if (file?.state !== "accepted")
+    throw new NotFound(`The requested file was not found in people list ${list.id}`);
+  return open(file, await deps.files.createViewUrl(file));
+}
