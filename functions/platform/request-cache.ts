@@ -19,6 +19,9 @@ const cacheScopes = new AsyncLocalStorage<{ seen: object; who: object }>();
 export const withRequestCache = <Result>(run: () => Promise<Result>): Promise<Result> =>
   cacheScopes.run({ seen: {}, who: {} }, run);
 
+/** Identifies the current request or step. Undefined outside `withRequestCache`. */
+export const getRequestScope = (): object | undefined => cacheScopes.getStore();
+
 const maxAgeMs = 60_000;
 
 /** The cache key that the instance's requests share, and when it was made. */

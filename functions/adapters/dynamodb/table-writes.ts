@@ -113,3 +113,38 @@ export const mergeUpdates = (writes: readonly TableWrite[]): TableWrite[] => {
   }
   return [...rows.values()];
 };
+
+/** DynamoDB's limit on items per transaction. */
+export const maxTransactionItems = 100;
+
+type Increment = Extract<TableWrite, { readonly set: unknown }>;
+
+const isIncrement = (write: TableWrite): write is Increment =>
+  "set" in write && write.add !== undefined && write.when === undefined;
+
+const sumIncrements = (first: Increment, second: Increment): Increment => {
+  const add = { ...first.add };
+  for (const [name, amount] of Object.entries(second.add ?? {}))
+    add[name] = (add[name] ?? 0) + amount;
+  return { at: first.at, set: { ...first.set, ...second.set }, add };
+};
+
+/**
+ * Joins transactions into one, adding up the increments of a shared item. Returns undefined if they
+ * share an item in another way, or have too many items.
+ */
+export const combineTransactions = (
+  transactions: readonly (readonly TableWrite[])[],
+): TableWrite[] | undefined => {
+  const byKey = new Map<string, TableWrite>();
+  for (const write of transactions.flatMap(mergeUpdates)) {
+    const { PK, SK } = getWriteKey(write);
+    const key = JSON.stringify([PK, SK]);
+    const earlier = byKey.get(key);
+    if (!earlier) byKey.set(key, write);
+    else if (isIncrement(earlier) && isIncrement(write))
+      byKey.set(key, sumIncrements(earlier, write));
+    else return undefined;
+  }
+  return byKey.size <= maxTransactionItems ? [...byKey.values()] : undefined;
+};

@@ -19,6 +19,7 @@ import { retryTransaction } from "./ballots/ballot-transaction.ts";
 import { type ItemKey, isRegistryKey } from "./keys.ts";
 import { decodeCursor, encodeCursor } from "./list-cursor.ts";
 import { createBatchReader } from "./batch-reader.ts";
+import { createBatchWriter } from "./batch-writer.ts";
 import {
   toTransactItem,
   getWriteKey,
@@ -186,11 +187,11 @@ export const dynamoWorkTable = (TableName: string) => {
     }
   };
 
-  const writeTransaction = async (writes: readonly TableWrite[]): Promise<void> => {
+  const writeTransaction = createBatchWriter(async (writes) => {
     const TransactItems = mergeUpdates(writes).map((write) => toTransactItem(TableName, write));
     // Transactions that increment the same totals can conflict.
-    await retryTransaction(() => client.send(new TransactWriteCommand({ TransactItems })));
-  };
+    await callAws(retryTransaction(() => client.send(new TransactWriteCommand({ TransactItems }))));
+  });
 
   return {
     get: async <Schema extends z.ZodType>(
@@ -246,7 +247,7 @@ export const dynamoWorkTable = (TableName: string) => {
     write: async (writes: readonly TableWrite[]): Promise<void> => {
       const standalone = asStandaloneWrite(writes);
       try {
-        await callAws(standalone ? writeSingle(standalone) : writeTransaction(writes));
+        await (standalone ? callAws(writeSingle(standalone)) : writeTransaction(writes));
       } catch (error) {
         invalidateRequestCache();
         throw error;

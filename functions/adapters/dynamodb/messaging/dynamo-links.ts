@@ -7,7 +7,7 @@ import type { Deps } from "../../../ports/deps.ts";
 import { buildRecipientKeys } from "../desk/task-keys.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import type { RecordVerifier, RecordSigner } from "../../kms/kms-record-signing.ts";
-import type { TableWrite } from "../table-writes.ts";
+import { maxTransactionItems, type TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
 const SubjectLinkRow = z.object({
@@ -129,9 +129,6 @@ const listSubjectLinks = async (
       (filter.purpose === undefined || filter.purpose === purpose),
   );
 };
-
-/** DynamoDB's limit on items per transaction. */
-const maxTransactionItems = 100;
 
 /**
  * Creates the DynamoDB link store. Links are keyed by token hash, and also listed under their

@@ -4,6 +4,7 @@ import {
   dynamoWorkTable,
   type WorkTable,
 } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import { startEmbeddedStores, type DatabaseInterceptor } from "../../../support/embedded-stores.ts";
 
@@ -37,6 +38,61 @@ afterAll(() => stores.close());
 
 const noop = () => Promise.resolve();
 const getItem = (name: string) => table.get(TestItem, keyOf(name));
+
+describe("the concurrent transactions of one request", () => {
+  const create = (name: string, total: string) =>
+    table.write([
+      { put: { ...keyOf(name), says: name, version: 1 }, when: "absent" },
+      { at: keyOf(total), set: { says: total }, add: { version: 1 } },
+    ]);
+  const createAll = async (names: readonly string[], total: string) => {
+    operations = [];
+    const results = await withRequestCache(() =>
+      Promise.allSettled(names.map((name) => create(name, total))),
+    );
+    return results.map((result): unknown => (result.status === "rejected" ? result.reason : "ok"));
+  };
+
+  it("are sent as one, which adds up their increments", async () => {
+    expect(await createAll(["a1", "a2", "a3"], "sum a")).toEqual(["ok", "ok", "ok"]);
+    expect(operations).toEqual(["TransactWriteItems"]);
+    expect((await getItem("sum a"))?.version).toBe(3);
+  });
+
+  it("fail only for the one whose condition fails", async () => {
+    await create("b2", "sum b");
+    expect(await createAll(["b1", "b2", "b3"], "sum b")).toEqual([
+      "ok",
+      expect.any(StaleWrite),
+      "ok",
+    ]);
+    expect((await getItem("sum b"))?.version).toBe(3);
+  });
+
+  it("have one winner if they write the same item", async () => {
+    const outcomes = await createAll(["c", "c"], "sum c");
+    expect(outcomes.filter((outcome) => outcome === "ok")).toHaveLength(1);
+    expect((await getItem("sum c"))?.version).toBe(1);
+  });
+
+  it("are sent separately if they exceed the items of a transaction", async () => {
+    const names = Array.from({ length: 100 }, (_, index) => `d${index}`);
+    expect(new Set(await createAll(names, "sum d"))).toEqual(new Set(["ok"]));
+    expect(operations).toHaveLength(100);
+  });
+
+  it("are counted once after a lost response", async () => {
+    afterWrite = () => Promise.resolve();
+    await createAll(["e1", "e2"], "sum e");
+    expect((await getItem("sum e"))?.version).toBe(2);
+  });
+
+  it("are not joined with those of another request", async () => {
+    operations = [];
+    await Promise.all(["f1", "f2"].map((name) => withRequestCache(() => create(name, "sum f"))));
+    expect(operations).toHaveLength(2);
+  });
+});
 
 describe("the work table", () => {
   it("uses a plain write for one item and a transaction for several", async () => {
