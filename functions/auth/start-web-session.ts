@@ -27,9 +27,7 @@ export async function startWebSession(
 ): Promise<Reply> {
   // End any existing session: a browser is signed in as one person at a time.
   if (cookies["session"]) await webSessions.end(cookies["session"]);
-  for (const browser of [anyBrowser, readBrowserId(cookies)]) {
-    if (browser !== undefined) await webSessions.rememberBrowser(browser, person.email);
-  }
-  const sessionToken = await webSessions.start(person);
+  const browsers = [anyBrowser, readBrowserId(cookies)].filter((id) => id !== undefined);
+  const sessionToken = await webSessions.start(person, [...new Set(browsers)]);
   return seeOther(returnTo, [{ name: "session", value: sessionToken, maxAge: sessionSeconds }]);
 }

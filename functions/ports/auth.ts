@@ -55,8 +55,11 @@ export type LinkStore = {
  * Stores sign-in state: browser sessions, pending sign-ins, rate limit counters and known browsers.
  */
 export type WebSessionStore = {
-  /** Starts a session and returns the cookie value. Only its hash is stored. */
-  readonly start: (person: Person) => Promise<string>;
+  /**
+   * Starts a session and returns the cookie value. Only its hash is stored. `browsers` are known
+   * for the person's email address for a year.
+   */
+  readonly start: (person: Person, browsers?: readonly string[]) => Promise<string>;
   readonly find: (cookie: string) => Promise<WebSession | undefined>;
   readonly end: (cookie: string) => Promise<void>;
   /** Stores a pending sign-in under the hash of its secret. */
@@ -73,7 +76,5 @@ export type WebSessionStore = {
   readonly forgetUsedCode: (browser: string) => Promise<void>;
   /** Counts an attempt against an hourly rate limit. Returns false if the limit is reached. */
   readonly tryConsumeRateLimit: (key: string, maxPerHour: number) => Promise<boolean>;
-  /** Remembers for a year that this email address signed in from this browser. */
-  readonly rememberBrowser: (browser: string, email: string) => Promise<void>;
   readonly isKnownBrowser: (browser: string, email: string) => Promise<boolean>;
 };

@@ -66,7 +66,7 @@ export const dynamoWebSessions = (
   };
 
   return {
-    start: async ({ id, email }) => {
+    start: async ({ id, email }, browsers = []) => {
       // The cookie includes the person's id so that the person can be loaded in parallel with the
       // session. The hash covers the id.
       const cookie = `${random.token()}.${id}`;
@@ -84,6 +84,7 @@ export const dynamoWebSessions = (
           },
           when: "absent",
         },
+        ...browsers.map((browser) => buildKnownBrowserWrite(browser, email, now)),
       ]);
       return cookie;
     },
@@ -139,17 +140,18 @@ export const dynamoWebSessions = (
         { maxAttempts: 5, onExhausted: () => false },
       );
     },
-    rememberBrowser: (browser, email) => {
-      const expires = addSeconds(clock.now(), yearSeconds);
-      const key = keys.knownBrowser(sha256Hex(browser + email));
-      return table.write([{ put: { ...key, ttl: toEpochSeconds(expires), expires } }]);
-    },
     isKnownBrowser: async (browser, email) =>
       unlessExpired(
         await table.get(KnownBrowserRow, keys.knownBrowser(sha256Hex(browser + email))),
       ) !== undefined,
   };
 };
+
+function buildKnownBrowserWrite(browser: string, email: string, now: Instant): TableWrite {
+  const expires = addSeconds(now, yearSeconds);
+  const key = keys.knownBrowser(sha256Hex(browser + email));
+  return { put: { ...key, ttl: toEpochSeconds(expires), expires } };
+}
 
 const PendingSignInRow = OneTimeCredential.extend({ stamp: z.string() });
 /** The code that a browser used last. It holds no session token: a repeat starts a new session. */
