@@ -1,9 +1,10 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { extractConsultations } from "../consultation/offices.rules.ts";
 import { findDoubts } from "../report-content/doubts.rules.ts";
-import { loadAwardHistories } from "../eligibility/past-awards.ts";
+import { loadPastAwards } from "../eligibility/past-awards.ts";
 import { findSignedPledge } from "../../campaigns/find-pledge.ts";
 import { extractQuestions } from "../consultation/questions.rules.ts";
 import { extractAnsweredObjections } from "../consultation/objections.rules.ts";
@@ -24,22 +25,16 @@ export async function loadReviewContent(
 ): Promise<ReviewContent | undefined> {
   const { registry, clock } = deps;
   const now = clock.now();
-  const { kind, name, organisationId } = nomination.nominee;
-  const nominee = { nominationId: nomination.id, kind, name, organisationId };
-  const [{ dossier, files }, season, person, body, owner, histories, events] = await Promise.all([
+  const [{ dossier, files }, events, shown] = await Promise.all([
     loadLinkedDossier(deps, { link, nomination }),
-    registry.findSeason(nomination.seasonId),
-    registry.findPerson(link.personId),
-    registry.findOrganisation(stage.holder.organisationId),
-    registry.findOrganisation(nomination.ownerId),
-    loadAwardHistories(deps, [nominee]),
     deps.nominations.listEvents(nomination.id),
+    withRecentReads(clock, () => loadRegistryFacts(deps, { link, nomination, stage })),
   ]);
   if (!dossier) return undefined;
+  const { season, person, body, owner, pledge, history } = shown;
   const citesLaw = extractCitations(`${dossier.achievements}\n${dossier.earlierAwards}`).length > 0;
-  const [pledge, legalChanges, resubmission] = await Promise.all([
-    findSignedPledge(deps, season, owner),
-    citesLaw ? registry.listLegalChanges() : [],
+  const [legalChanges, resubmission] = await Promise.all([
+    citesLaw ? withRecentReads(clock, registry.listLegalChanges) : [],
     loadResubmission(deps, dossier, events),
   ]);
   return {
@@ -53,13 +48,32 @@ export async function loadReviewContent(
     dossier,
     files,
     resubmission,
-    history: histories.get(nomination.id) ?? [],
+    history,
     results: listStageResults(events),
     questions: extractQuestions(events),
     consulted: extractConsultations(events, now),
     objections: extractAnsweredObjections(events),
     doubts: findDoubts(dossier, toLocalDate(dossier.submittedAt), undefined, legalChanges),
   };
+}
+
+async function loadRegistryFacts(
+  { registry }: Pick<Deps, "registry">,
+  { link, nomination, stage }: ReviewContext,
+) {
+  const { kind, name, organisationId } = nomination.nominee;
+  const seasonAndOwner = Promise.all([
+    registry.findSeason(nomination.seasonId),
+    registry.findOrganisation(nomination.ownerId),
+  ]);
+  const [[season, owner], pledge, person, body, history] = await Promise.all([
+    seasonAndOwner,
+    seasonAndOwner.then((found) => findSignedPledge({ registry }, ...found)),
+    registry.findPerson(link.personId),
+    registry.findOrganisation(stage.holder.organisationId),
+    loadPastAwards({ registry }, { kind, name, organisationId }),
+  ]);
+  return { season, owner, pledge, person, body, history };
 }
 
 /** A dossier version with its files; both are empty when its hash differs from the link's. */

@@ -213,5 +213,9 @@ const requireWriterSeat = async (
 export const handler = page({
   name: "start-nomination",
   for: audiences.dossierAuthors,
+  prefetch: async ({ form, query }) => {
+    const seasonId = form.get("season") ?? query.get("season");
+    return seasonId === null ? undefined : providers.registry.get().findSeason(seasonId);
+  },
   run: inject(dependencies, startNomination),
 });

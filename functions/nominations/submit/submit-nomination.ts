@@ -17,7 +17,7 @@ import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { determineNextHolder } from "../routing/next-holder.ts";
 import { loadScoringScale } from "../scoring/scoring-scale.ts";
 import { getStageRoute } from "../routing/routes.rules.ts";
-import { loadSubmissionBlockers } from "../eligibility/submission-blockers.ts";
+import { loadSubmissionBlockers, prefetchCampaign } from "../eligibility/submission-blockers.ts";
 import { submitDossier, type SubmitDossierDeps } from "../routing/submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 
@@ -73,6 +73,7 @@ const showSummary = async (
     withRecentReads(deps.clock, registry.listLegalChanges),
     // Prefetched: most dossiers go to their alliance first.
     registry.findOrganisation(nomination.allianceId),
+    prefetchCampaign(deps, nomination),
   ]);
   if (!season || !owner)
     throw new NotFound(`The season or owner of nomination ${nomination.id} was not found`);

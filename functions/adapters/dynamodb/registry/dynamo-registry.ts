@@ -1,9 +1,4 @@
-import {
-  Organisation,
-  Person,
-  PersonRole,
-  type Seat,
-} from "../../../../schemas/registry/registry.ts";
+import { Organisation, Person, PersonRole } from "../../../../schemas/registry/registry.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
 import {
@@ -16,6 +11,7 @@ import type { Clock } from "../../../ports/system.ts";
 import { createJoinRequestMethods } from "../seats/join-requests.ts";
 import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { createAllianceFinder, createHolderReader } from "./hinted-reads.ts";
 import { createSeasonMethods } from "./dynamo-seasons.ts";
 import {
   registryBatchSize,
@@ -83,6 +79,8 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
   const listSeatsByOrganisation = (organisationId: string) =>
     loadSeats(keys.organisationSeats(organisationId));
 
+  const listHolders = createHolderReader(listSeatsByOrganisation, attachPeople);
+
   const listSeatsByPerson = async (personId: string, day: string) =>
     (await loadSeats(keys.personSeats(personId))).filter((seat) => isInForce(seat, day));
 
@@ -121,14 +119,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       return { ...page, items: page.items.filter((entry) => isInForce(entry, day)) };
     },
     ...createUnitNameMethods(table),
-    findAllianceByProvince: async (province, day) => {
-      const rows = await table.queryAll(Organisation, {
-        index: "byPlace",
-        partition: indexPartitions.placeOfProvince(province),
-        prefix: "provincial-alliance#",
-      });
-      return rows.find((alliance) => isInForce(alliance, day));
-    },
+    findAllianceByProvince: createAllianceFinder(table),
     findPerson,
     findPeople,
     findPersonByEmail,
@@ -137,14 +128,9 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       (await loadSeats(keys.personSeats(personId))).filter(
         ({ from, until }) => until === undefined || (until >= day && until >= from),
       ),
-    listSeatHolders: async ({ role, organisationId }: Seat, day) => {
-      // An organisation has few seats and callers often need several, so read them all as one
-      // cached row.
-      const rows = await listSeatsByOrganisation(organisationId);
-      return attachPeople(rows.filter((entry) => entry.role === role && isInForce(entry, day)));
-    },
-    listHoldersByOrganisation: async (id, day) =>
-      attachPeople((await listSeatsByOrganisation(id)).filter((role) => isInForce(role, day))),
+    listSeatHolders: ({ role, organisationId }, day) =>
+      listHolders(organisationId, (seat) => seat.role === role && isInForce(seat, day)),
+    listHoldersByOrganisation: (id, day) => listHolders(id, (seat) => isInForce(seat, day)),
     listSeatsByOrganisation,
     searchAllUnits: (name, where) => searchUnitsByName(table, name, where),
     listFirstSeatsByRole: async (role, limit) =>
