@@ -96,3 +96,16 @@ export type NominationEvent = z.infer<typeof NominationEvent>;
 
 /** A nomination event before it is numbered and hashed into the audit chain. */
 export type NewEvent = Pick<NominationEvent, "kind" | "at" | "actor" | "facts" | "left">;
+
+/** Someone who wrote the dossier or, with `approved`, approved that stage. */
+const Participant = z.object({ personId: Slug, approved: z.string().optional() });
+export type Participant = z.infer<typeof Participant>;
+
+/**
+ * What the store copies from the events into their nomination, so that most requests need not read
+ * them. A nomination from an earlier release has neither field.
+ */
+export const historySummaryFields = {
+  participants: z.array(Participant).optional(),
+  eventKinds: z.array(z.string()).optional(),
+};

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { historySummaryFields } from "./event.ts";
 import { Freeze } from "./freeze.ts";
 import {
   Digest,
@@ -204,6 +205,7 @@ export const Nomination = z.object({
   version: NonNegativeInt,
   eventCount: NonNegativeInt,
   chainHead: Digest,
+  ...historySummaryFields,
 });
 export type Nomination = z.infer<typeof Nomination>;
 
@@ -220,7 +222,7 @@ const dossierFields = {
 export const ListedNomination = Nomination.partial(dossierFields);
 /** Returns the attribute names that list queries read for a `ListedNomination`. */
 export const listedNominationAttributes = (): readonly string[] =>
-  Object.keys(Nomination.omit(dossierFields).shape);
+  Object.keys(Nomination.omit({ ...dossierFields, participants: true, eventKinds: true }).shape);
 export type ListedNomination = z.infer<typeof ListedNomination>;
 
 /**

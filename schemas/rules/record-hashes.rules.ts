@@ -14,7 +14,15 @@ type Records = {
 /**
  * Bookkeeping fields that the store maintains or that every event changes. Left out of the hash.
  */
-const bookkeepingFields = ["version", "eventCount", "chainHead", "updatedAt", "runs"] as const;
+const bookkeepingFields = [
+  "version",
+  "eventCount",
+  "eventKinds",
+  "participants",
+  "chainHead",
+  "updatedAt",
+  "runs",
+] as const;
 /**
  * An open nomination's position, which the workflow changes between events. Left out of the hash.
  */

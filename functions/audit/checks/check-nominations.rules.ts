@@ -1,4 +1,5 @@
 import type { AcceptedFile, DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import { isSummaryTrue } from "../../../schemas/rules/history-summary.rules.ts";
 import type { EventKind, NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
@@ -112,6 +113,7 @@ const diffAuditChain = (
     ...(events.every(({ nominationId }) => nominationId === nomination.id)
       ? []
       : [`${name}: an event belongs to another nomination`]),
+    ...(isSummaryTrue(nomination, events) ? [] : [`${name}: its summary differs from its events`]),
     ...listDifferences([
       { what: `${name}: events`, recorded: nomination.eventCount, found: events.length },
       {

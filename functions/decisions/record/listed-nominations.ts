@@ -3,6 +3,7 @@ import type { NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { mayHaveEvent } from "../../../schemas/rules/history-summary.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
@@ -24,7 +25,7 @@ export function recordDecisionEvent(
   return retryOnConflict(async () => {
     const before = await nominations.find(nominationId);
     const after = before && alter(before);
-    if (!after || (await hasEvent(nominations, nominationId, event))) return;
+    if (!after || (await hasEvent(nominations, before, event))) return;
     const at = clock.now();
     await nominations.save({
       before,
@@ -36,10 +37,11 @@ export function recordDecisionEvent(
 
 const hasEvent = async (
   { listEvents }: Deps["nominations"],
-  nominationId: Id,
+  nomination: Nomination,
   event: DecisionEvent,
 ): Promise<boolean> =>
-  (await listEvents(nominationId)).some(
+  mayHaveEvent(nomination, [event.kind]) &&
+  (await listEvents(nomination.id)).some(
     ({ kind, facts }) => kind === event.kind && facts["decision"] === event.facts["decision"],
   );
 

@@ -10,7 +10,7 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { changeDraft } from "../dossier/change-draft.ts";
+import { changeDraft, listFilesIfAny } from "../dossier/change-draft.ts";
 import { buildSlotEntries } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
@@ -77,7 +77,7 @@ const showFiles = async (
 ): Promise<Reply> => {
   const { language } = request.pageContext;
   const [files, scale] = await Promise.all([
-    deps.nominations.listFiles(nomination.id),
+    listFilesIfAny(deps, nomination),
     loadScoringScale(deps, nomination),
   ]);
   return showUploadPage(deps, request, {

@@ -71,10 +71,11 @@ export const refuseSealed = async (
   );
 };
 
-/** Every file is recorded with an event, so a draft with only its first event needs no query. */
+/** Every file is recorded with an event, so a draft that was only written needs no query. */
 export async function listFilesIfAny(
   { nominations }: Pick<Deps, "nominations">,
-  { id, eventCount }: Nomination,
+  { id, eventKinds }: Nomination,
 ): Promise<DossierFile[]> {
-  return eventCount === 1 ? [] : await nominations.listFiles(id);
+  const hasOnlyText = eventKinds?.every((kind) => kind === "drafted" || kind === "described");
+  return hasOnlyText ? [] : await nominations.listFiles(id);
 }

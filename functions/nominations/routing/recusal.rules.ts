@@ -1,6 +1,6 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Participant } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
@@ -12,8 +12,8 @@ export type RecusalInput = {
   readonly stage: StageName;
   /** Seats currently held at the organisations concerned. */
   readonly seats: readonly PersonRole[];
-  readonly events: readonly Pick<NominationEvent, "kind" | "actor" | "facts">[];
-  /** Everyone named by the seats and events. */
+  readonly participants: readonly Participant[];
+  /** The participants and the holders of the seats. */
   readonly people: readonly Person[];
 };
 
@@ -39,7 +39,7 @@ export const conflictedOrganisationIds = (
  * alliance also judges its own people, so there only its officers are recused for belonging to it.
  */
 export const isRecused = (
-  { nomination, stage, seats, events, people }: RecusalInput,
+  { nomination, stage, seats, participants, people }: RecusalInput,
   person: Person,
 ): boolean => {
   // Include the person's other accounts.
@@ -48,31 +48,14 @@ export const isRecused = (
     ...people.filter((other) => mayBeSamePerson(other, person)).map(({ id }) => id),
   ]);
   const ownSeats = seats.filter(({ personId }) => ids.has(personId));
-  const ownEvents = events.filter(
-    ({ actor }) => actor.kind === "person" && ids.has(actor.personId),
-  );
   return (
     ownSeats.some(
       ({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId,
     ) ||
-    ownEvents.some(({ actor }) => actor.kind === "person" && actor.role === "officer") ||
-    ownEvents.some(({ kind }) => authoringEventKinds.includes(kind)) ||
-    ownEvents.some(({ kind, facts }) => kind === "stage-approved" && facts["stage"] !== stage) ||
+    participants.some(({ personId, approved }) => ids.has(personId) && approved !== stage) ||
     isNominee(nomination, { name: person.name, seats: ownSeats })
   );
 };
-
-/** Event kinds that show that a person wrote the dossier, for their own cooperative or another. */
-const authoringEventKinds: readonly NominationEvent["kind"][] = [
-  "drafted",
-  "described",
-  "scored",
-  "file-removed",
-  "submitted",
-  "resubmitted",
-  "file-moved",
-  "file-turned",
-];
 
 /**
  * Checks whether a person is the nominee: the same name, with a seat at the nominee's organisation.

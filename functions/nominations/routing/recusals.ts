@@ -1,9 +1,10 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { listParticipants } from "../../../schemas/rules/history-summary.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { conflictedOrganisationIds, isRecused, type RecusalInput } from "./recusal.rules.ts";
+import { conflictedOrganisationIds, isRecused } from "./recusal.rules.ts";
 
 type RecusalDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
@@ -12,14 +13,24 @@ type RecusalDeps = Pick<Deps, "clock" | "nominations" | "registry">;
  * whether a person is recused.
  */
 export async function loadRecusalCheck(
-  deps: RecusalDeps,
+  { registry, nominations, clock }: RecusalDeps,
   nomination: Nomination,
   stage: StageName,
 ): Promise<(person: Person) => boolean> {
   if (!hasRecusals(stage)) return () => false;
-  const involvement = await loadInvolvement(deps, nomination, stage);
-  const people = await deps.registry.findPeople(listInvolvedIds(involvement));
-  return (person) => isRecused({ ...involvement, people }, person);
+  const today = toLocalDate(clock.now());
+  const participants =
+    nomination.participants ?? listParticipants(await nominations.listEvents(nomination.id));
+  const [participating, ...perOrganisation] = await Promise.all([
+    registry.findPeople(participants.map(({ personId }) => personId)),
+    ...conflictedOrganisationIds(nomination, stage).map((id) =>
+      registry.listHoldersByOrganisation(id, today),
+    ),
+  ]);
+  const holders = perOrganisation.flat();
+  const seats = holders.map(({ role }) => role);
+  const people = [...participating, ...holders.map(({ person }) => person)];
+  return (person) => isRecused({ nomination, stage, seats, participants, people }, person);
 }
 
 /** Loads the ids of a seat's holders who are recused from a nomination at a stage. */
@@ -30,49 +41,14 @@ export async function loadRecusedHolders(
   seat: Seat,
 ): Promise<string[]> {
   if (!hasRecusals(stage)) return [];
-  const { clock, registry } = deps;
-  const [involvement] = await Promise.all([
-    loadInvolvement(deps, nomination, stage),
-    // Prefetched, so that the holders and the people involved come in one batch.
-    registry.listSeatsByOrganisation(seat.organisationId),
+  const [holders, hasConflict] = await Promise.all([
+    deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now())),
+    loadRecusalCheck(deps, nomination, stage),
   ]);
-  const [holders, people] = await Promise.all([
-    registry.listSeatHolders(seat, toLocalDate(clock.now())),
-    registry.findPeople(listInvolvedIds(involvement)),
-  ]);
-  return holders.flatMap(({ person }) =>
-    isRecused({ ...involvement, people }, person) ? [person.id] : [],
-  );
+  return holders.flatMap(({ person }) => (hasConflict(person) ? [person.id] : []));
 }
 
 /** Sending a dossier on judges nothing, and its sender has usually appraised it. */
 function hasRecusals(stage: StageName): boolean {
   return stage !== "dispatch";
-}
-
-type Involvement = Omit<RecusalInput, "people">;
-
-async function loadInvolvement(
-  { registry, nominations, clock }: RecusalDeps,
-  nomination: Nomination,
-  stage: StageName,
-): Promise<Involvement> {
-  const [events, ...seats] = await Promise.all([
-    nominations.listEvents(nomination.id),
-    ...conflictedOrganisationIds(nomination, stage).map(registry.listSeatsByOrganisation),
-  ]);
-  const today = toLocalDate(clock.now());
-  return {
-    nomination,
-    stage,
-    events,
-    seats: seats.flat().filter((seat) => isInForce(seat, today)),
-  };
-}
-
-function listInvolvedIds({ seats, events }: Involvement): string[] {
-  return [
-    ...seats.map(({ personId }) => personId),
-    ...events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : [])),
-  ];
 }

@@ -60,6 +60,9 @@ export async function loadStatusOf(
     loadRecentVersions(nominations, nomination),
     holder ? registry.listSeatHolders(holder, toLocalDate(now)) : [],
     loadAmendments(deps, nomination),
+    // Prefetched for the timeline, which names mostly these.
+    registry.findPeople((nomination.participants ?? []).map(({ personId }) => personId)),
+    registry.findOrganisations([nomination.allianceId, ...(holder ? [holder.organisationId] : [])]),
   ]);
   if (!season || !owner)
     throw new NotFound(

@@ -24,7 +24,7 @@ export type NominationChange = {
    * The nomination as it was read; its version is the optimistic lock. Absent for a new nomination.
    */
   readonly before?: Nomination;
-  /** The new state. The store sets the version, event count and chain head. */
+  /** The new state. The store sets the version, event count, chain head and history summary. */
   readonly after: Nomination;
   /**
    * The decision that lists this nomination, if the change affects its list. The decision's version

@@ -14,6 +14,7 @@ import {
   detectStall,
   type DossierWait,
   isStallCurrent,
+  mayHistoryShowStall,
   needsHistoryReload,
 } from "./stall.rules.ts";
 
@@ -60,7 +61,7 @@ export async function createStallRecorder(
         ? before
         : undefined;
     const events =
-      isPaused(work) || updatedAt <= stage.openedAt
+      isPaused(work) || updatedAt <= stage.openedAt || !mayHistoryShowStall(nomination, work)
         ? []
         : needsHistoryReload(nomination, clock.now(), lastScanAt)
           ? await nominations.listEvents(id)

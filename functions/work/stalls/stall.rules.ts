@@ -1,4 +1,5 @@
 import type { EventKind } from "../../../schemas/nominations/event.ts";
+import { mayHaveEvent } from "../../../schemas/rules/history-summary.rules.ts";
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { type Stall, UndecidedReason, type StallKind } from "../../../schemas/nominations/stage.ts";
@@ -184,6 +185,15 @@ const unitActivityKinds: readonly EventKind[] = [
   "report-asked",
   "report-confirmed",
 ];
+
+/** False if the history has no event from which `detectStall` could conclude anything. */
+export const mayHistoryShowStall = (nomination: Nomination, { kind }: Work): boolean =>
+  mayHaveEvent(nomination, [
+    "reminded",
+    "undecided",
+    ...reviewerActivityKinds,
+    ...(kind === "revision" ? unitActivityKinds : []),
+  ]);
 
 /** Returns a nomination as its page shows it: until its decision is drafted, it is with the desk. */
 export function withAwaitedSeat(

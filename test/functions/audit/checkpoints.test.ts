@@ -54,7 +54,7 @@ const rewriteChain = async (
   for (const event of forged.slice(original.length)) {
     await season.tamper("work", keys.event(id, event.number), () => event);
   }
-  await season.tamper("work", keys.nomination(id), (item) => ({
+  await season.tamper("work", keys.nomination(id), ({ eventKinds: _kinds, ...item }) => ({
     ...item,
     eventCount: forged.length,
     chainHead: forged.at(-1)!.hash,

@@ -11,6 +11,7 @@ import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { chainEvents } from "../../../../schemas/values/audit-chain.ts";
 import { awaitsVote } from "../../../../schemas/rules/registry/cluster.rules.ts";
 import { hashNominationRecords } from "../../../../schemas/rules/record-hashes.rules.ts";
+import { summariseHistory } from "../../../../schemas/rules/history-summary.rules.ts";
 import { QueuedReview } from "../../../../schemas/work/queued-review.ts";
 import { awaitsDispatch, isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
 import { isNationalAward } from "../../../../schemas/catalogue/awards.ts";
@@ -111,17 +112,9 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   findMany: (ids) => table.getMany(Nomination, ids.map(keys.nomination)),
 
   save: async (change) => {
-    const {
-      before,
-      after,
-      listedIn,
-      events,
-      stage,
-      files = [],
-      dossier,
-      objections = [],
-      mails = [],
-    } = change;
+    const { before, listedIn, events, stage, dossier } = change;
+    const { files = [], objections = [], mails = [] } = change;
+    const after = { ...change.after, ...summariseHistory(change.after, events) };
     const left = hashNominationRecords(
       {
         nomination: after,

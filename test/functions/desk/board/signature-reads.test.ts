@@ -25,13 +25,8 @@ it("checks the signers' conflicts of interest within the read budget", async () 
 
   const stores = { ...deps, ...realStores(deps.clock) };
   const request = aSignedInRequest(signedInAs("desk"), { params: { id: anId("n", 1) } });
-  await expectFewReads(
-    deps,
-    meter,
-    {
-      board: () => showDesk(stores, request),
-      trace: () => showNomination(stores, request),
-    },
-    { longerChains: { trace: 5 } },
-  );
+  await expectFewReads(deps, meter, {
+    board: () => showDesk(stores, request),
+    trace: () => showNomination(stores, request),
+  });
 });

@@ -33,7 +33,7 @@ const openQuestionForm = (whom: string) =>
 const longerChains = {
   "the list of pending reviews": 5,
   "a review of many people": 6,
-  "a question to the unit": 6,
+  "a question to the unit": 5,
   "a question to an office": 5,
 };
 

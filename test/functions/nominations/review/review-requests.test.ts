@@ -3,6 +3,10 @@ import { withRequestCache } from "../../../../functions/platform/request-cache.t
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
+import { listFilesIfAny } from "../../../../functions/nominations/dossier/change-draft.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import type { EventKind } from "../../../../schemas/nominations/event.ts";
+import { aDraft, anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -45,13 +49,13 @@ it("a review reads only what it shows and writes its answer in one transaction",
     countOperations(() => reviewDossier(deps, aReviewRequest(token, fields)));
   const read = await measureReview();
   expect([read.answer.status, read.writes]).toEqual([200, []]);
-  expect(read.reads).toBeLessThanOrEqual(5);
+  expect(read.reads).toBeLessThanOrEqual(4);
 
   const answered = await measureReview({ answer: "approve" });
   expect(answered.writes).toEqual(["TransactWriteItems"]);
   expect(answered.answer.headers?.["location"]).toMatch(new RegExp(`/${anId("n", 2)}/.*left=1$`));
   // One of these reads finds the next review to open.
-  expect(answered.reads).toBeLessThanOrEqual(5);
+  expect(answered.reads).toBeLessThanOrEqual(3);
 
   const after = await measureReview();
   expect(after.reads).toBeLessThanOrEqual(5);
@@ -71,7 +75,7 @@ it("opening a stage reads the registry once, and little else if the holder was a
   await measureOpenStage(1);
   const opened = await measureOpenStage(5);
   expect(opened.writes).toEqual(["TransactWriteItems"]);
-  expect(opened.reads).toBeLessThanOrEqual(4);
+  expect(opened.reads).toBeLessThanOrEqual(2);
 });
 
 it("closing a nomination writes it and its email in one transaction", async () => {
@@ -80,6 +84,35 @@ it("closing a nomination writes it and its email in one transaction", async () =
     closeNomination(deps, { nominationId: anId("n", 5), outcome }),
   );
   expect(ended.writes).toEqual(["TransactWriteItems"]);
-  expect(ended.reads).toBeLessThanOrEqual(4);
+  expect(ended.reads).toBeLessThanOrEqual(3);
   expect(deps.mails.filter(({ about }) => about.includes(anId("n", 5)))).toHaveLength(1);
+});
+
+it("a draft's files are read only once it has some", async () => {
+  const at = deps.clock.now();
+  const record = (kind: EventKind) => [{ kind, at, actor: { kind: "system" }, facts: {} } as const];
+  const { nominations } = deps;
+  const after = aDraft({ id: anId("n", 6), eventCount: 0 });
+  const written = await nominations.save({
+    after,
+    events: [...record("drafted"), ...record("described")],
+  });
+  expect((await countOperations(() => listFilesIfAny(deps, written))).reads).toBe(0);
+
+  const files = [anAcceptedFile(written.id, "submission-letter")];
+  const events = record("file-accepted");
+  const withFile = await nominations.save({ before: written, after: written, events, files });
+  expect(await listFilesIfAny(deps, withFile)).toEqual(files);
+});
+
+it("a warm function finds a province's alliance by its key, and notices when it has ended", async () => {
+  const { province, allianceId } = await deps.nomination(1);
+  const find = (day: string) => deps.registry.findAllianceByProvince(province, day);
+  const alliance = await find("2022-10-10");
+  expect((await countOperations(() => find("2022-10-10"))).answer.id).toBe(allianceId);
+  expect(operations).toEqual(["GetItem"]);
+
+  const organisations = [{ ...alliance!, until: "2022-10-09" }];
+  await deps.importRegistryFile(RegistryFile.parse({ organisations }));
+  expect(await find("2022-10-10")).toBeUndefined();
 });

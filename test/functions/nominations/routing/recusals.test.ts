@@ -3,6 +3,7 @@ import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../../functions/desk/reassign/reassign-stage.ts";
 import { remindHolder } from "../../../../functions/desk/remind/remind-holder.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { loadRecusalCheck } from "../../../../functions/nominations/routing/recusals.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
@@ -48,6 +49,34 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 describe("a review with a conflict of interest", () => {
+  it.each(["kept", "missing, as in an earlier release"])(
+    "excludes an earlier approver who has left that seat, if the history summary is %s",
+    async (summary) => {
+      await deps.nominate(1);
+      await approve("lan");
+      await replaceLanWith("binh");
+      const before = await deps.nomination(1);
+      const { participants: _participants, eventKinds: _eventKinds, ...older } = before;
+      const after = summary === "kept" ? before : older;
+      const nomination = await deps.nominations.save({ before, after, events: [] });
+      expect(nomination.participants !== undefined).toBe(summary === "kept");
+      const isRecused = await loadRecusalCheck(deps, nomination, "appraisal");
+      const people = await deps.registry.findPeople(["lan", "desk"]);
+      expect(people.map(isRecused)).toEqual([true, false]);
+    },
+  );
+
+  it("includes someone who got a seat after the function last read its holders", async () => {
+    await deps.nominate(1);
+    const check = async () => {
+      const isRecused = await loadRecusalCheck(deps, await deps.nomination(1), "appraisal");
+      return isRecused((await deps.registry.findPerson("desk"))!);
+    };
+    expect(await check()).toBe(false);
+    await grantRole("desk", "officer", (await deps.nomination(1)).ownerId);
+    expect(await check()).toBe(true);
+  });
+
   it("goes to the desk instead of an officer who also holds the reviewer's seat", async () => {
     await replaceLanWith("hoa");
     await deps.nominate(1);
