@@ -4,7 +4,6 @@ import { dynamoWebSessions } from "../dynamodb/dynamo-web-sessions.ts";
 import { systemClock, systemRandom } from "../system.ts";
 import { workTable, accessVerifier, accessSigning } from "./table-and-keys.ts";
 
-/** Provides the store of emailed access links. */
 export const links = provide("links", () => dynamoLinks(workTable(), () => accessVerifier()()));
 
 export const issueLink = provide(
@@ -17,7 +16,6 @@ export const issueLink = provide(
     ),
 );
 
-/** Provides the store of browser sessions and other sign-in state. */
 export const webSessions = provide("webSessions", () =>
   dynamoWebSessions(workTable(), systemClock, systemRandom, accessSigning),
 );

@@ -49,7 +49,6 @@ export const ballotKeys = provide("ballotKeys", () =>
 
 const ballotVerifier = once(() => kmsRecordVerifierLoader(readSetting("STAMP_KEY_ID")));
 
-/** Provides the function that signs an encrypted ballot with KMS. */
 export const signBallot = provide("signBallot", () => kmsBallotSigner(readSetting("STAMP_KEY_ID")));
 
 /** Provides the write-once log of who voted. */

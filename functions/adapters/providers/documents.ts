@@ -30,17 +30,14 @@ export const drawDecision = provide("drawDecision", () =>
   indexPdf(async (content) => (await import("../pdf/draw-decision.ts")).drawDecision(content)),
 );
 
-/** Provides the PDF renderer for official letters. */
 export const drawLetter = provide("drawLetter", () =>
   indexPdf(async (content) => (await import("../pdf/draw-letter.ts")).drawLetter(content)),
 );
 
-/** Provides the PDF renderer for session minutes. */
 export const drawMinutes = provide("drawMinutes", () =>
   indexPdf(async (content) => (await import("../pdf/draw-minutes.ts")).drawMinutes(content)),
 );
 
-/** Provides the PDF renderer for a province's submission. */
 export const drawSubmission = provide("drawSubmission", () =>
   indexPdf(async (content) => (await import("../pdf/draw-submission.ts")).drawSubmission(content)),
 );

@@ -11,7 +11,6 @@ export const operation = provide("operation", () =>
   dynamoOperation(workTable(), `${readSetting("INSTALLATION_ID")}/${readSetting("TABLE_NAME")}`),
 );
 
-/** Provides the SES mailer with its outbox. */
 export const mailer = provide("mailer", () =>
   sesMailer(
     workTable(),
@@ -28,5 +27,4 @@ export const mailer = provide("mailer", () =>
   ),
 );
 
-/** Provides the store of email delivery records. */
 export const mailRecords = provide("mailRecords", () => dynamoMailRecords(workTable()));

@@ -19,7 +19,6 @@ export const importRegistryFile = provide("importRegistryFile", () =>
   createRegistryImporter(workTable(), systemClock, accessSigning),
 );
 
-/** Provides the store of the table's data format version. */
 export const dataFormat = provide("dataFormat", () =>
   dynamoDataFormat({
     table: workTable(),
@@ -32,7 +31,6 @@ export const dataFormat = provide("dataFormat", () =>
 /** Provides the store of hash chain heads that await the next checkpoint. */
 export const pendingHeads = provide("pendingHeads", () => dynamoPendingHeads(workTable()));
 
-/** Provides the store of signed audit checkpoints. */
 export const checkpoints = provide("checkpoints", () =>
   s3Checkpoints(readSetting("DECISION_BUCKET"), {
     sign: kmsRecordSigner(readSetting("CHECKPOINT_KEY_ID")),
@@ -40,7 +38,6 @@ export const checkpoints = provide("checkpoints", () =>
   }),
 );
 
-/** Provides the fingerprints of the public keys that an audit relies on. */
 export const auditKeyFingerprints = provide("auditKeyFingerprints", () => async () => ({
   decisions: await signingKey.get()(),
   stamps: await kmsKeyFingerprintLoader(readSetting("STAMP_KEY_ID"))(),

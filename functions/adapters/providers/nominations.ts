@@ -5,13 +5,10 @@ import { dynamoSubmissions } from "../dynamodb/nominations/dynamo-submissions.ts
 import { dynamoReportSums } from "../dynamodb/report-sums.ts";
 import { workTable } from "./table-and-keys.ts";
 
-/** Provides the pre-aggregated totals for reports. */
 export const reportSums = provide("reportSums", () => dynamoReportSums(workTable()));
 
 export const nominations = provide("nominations", () => dynamoNominations(workTable()));
 
-/** Provides the store for uploaded lists of people to nominate. */
 export const peopleLists = provide("peopleLists", () => dynamoPeopleLists(workTable()));
 
-/** Provides the store of the provinces' submissions. */
 export const submissions = provide("submissions", () => dynamoSubmissions(workTable()));

@@ -3,7 +3,6 @@ import { indexRendered } from "../index-rendered.ts";
 import { writeWorkbook } from "../spreadsheets/write-workbook.ts";
 import { issued } from "./documents.ts";
 
-/** Provides the ZIP packer. */
 export const packFiles = provide(
   "packFiles",
   () => async (entries) => (await import("../office/pack-zip.ts")).packFiles(entries),

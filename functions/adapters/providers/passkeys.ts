@@ -5,7 +5,6 @@ import { systemClock } from "../system.ts";
 import { webauthnPasskeys } from "../webauthn-passkeys.ts";
 import { workTable, accessSigning } from "./table-and-keys.ts";
 
-/** Provides the WebAuthn passkey store. */
 export const passkeys = provide("passkeys", () =>
   webauthnPasskeys(workTable(), systemClock, readSetting("PUBLIC_URL"), {
     ...accessSigning,

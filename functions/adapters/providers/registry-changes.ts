@@ -11,15 +11,12 @@ export const importedAwards = provide("importedAwards", () =>
   dynamoImportedAwards(workTable(), () => accessVerifier()()),
 );
 
-/** Provides the store for spreadsheet imports and exports of the registry. */
 export const registrySheets = provide("registrySheets", () =>
   dynamoRegistrySheets(workTable(), systemClock),
 );
 
-/** Provides the store of seat change proposals and the seat log. */
 export const seatChanges = provide("seatChanges", () => dynamoSeatChanges(workTable()));
 
-/** Provides the store of entered earlier awards. */
 export const earlierAwards = provide("earlierAwards", () =>
   dynamoEarlierAwards(workTable(), systemClock),
 );

@@ -13,7 +13,6 @@ import { s3SealFilesLoader } from "../signature/s3-seal.ts";
 /** Provides the function that reads what a PDF says about itself. */
 export const readClaimedDocument = provide("readClaimedDocument", () => readClaimed);
 
-/** Provides the QR code encoder. */
 export const drawCode = provide("drawCode", () => buildQrCode);
 
 /** Provides the check of a drawn document that was signed with other software. */
@@ -70,13 +69,11 @@ export const sealCheck = provide("sealCheck", () =>
     : undefined,
 );
 
-/** Provides the function that verifies a PDF's signature. */
 export const readSignature = provide("readSignature", () => async (pdf) => {
   const { createSignatureReader: reader } = await import("../signature/read-signature.ts");
   return reader(isSealConfigured() ? sealFiles() : () => Promise.resolve(undefined))(pdf);
 });
 
-/** Provides the function that extracts the data embedded in a decision PDF. */
 export const extractDecisionData = provide("extractDecisionData", () => readDecisionData);
 
 /** Provides the fingerprint of the key that signs decisions. */

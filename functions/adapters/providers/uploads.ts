@@ -5,7 +5,6 @@ import { extractWordText } from "../inspection/word-text.ts";
 import { s3DossierFiles } from "../s3/s3-dossier-files.ts";
 import { systemRandom } from "../system.ts";
 
-/** Provides the S3 store for uploaded files. */
 export const files = provide("files", () =>
   s3DossierFiles(readSetting("DOSSIER_BUCKET"), systemRandom, readStoreProxyOrigin()),
 );
@@ -13,5 +12,4 @@ export const files = provide("files", () =>
 /** Provides the function that validates an uploaded file's content. */
 export const inspector = provide("inspector", () => inspectFile);
 
-/** Provides the function that extracts the text of a Word file. */
 export const readWordText = provide("readWordText", () => extractWordText);

@@ -5,7 +5,6 @@ import { dynamoStalls } from "../dynamodb/desk/dynamo-stalls.ts";
 import { systemClock } from "../system.ts";
 import { workTable } from "./table-and-keys.ts";
 
-/** Provides the store of stalled nominations. */
 export const stalls = provide("stalls", () => dynamoStalls(workTable()));
 
 /** Provides the reads behind a person's list of tasks. */
@@ -13,5 +12,4 @@ export const taskSources = provide("taskSources", () =>
   dynamoTaskSources(workTable(), systemClock),
 );
 
-/** Provides the store for counts of waiting nominations. */
 export const waitingCounts = provide("waitingCounts", () => dynamoWaitingCounts(workTable()));

@@ -2,7 +2,6 @@ import { readSetting } from "../../platform/setting.ts";
 import { provide } from "../../platform/inject.ts";
 import { sfnWorkflowClient } from "../sfn/sfn-executions.ts";
 
-/** Provides the Step Functions workflow client. */
 export const executions = provide("executions", () =>
   sfnWorkflowClient({
     nomination: () => readSetting("NOMINATION_MACHINE_ARN"),
