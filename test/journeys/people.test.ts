@@ -35,7 +35,10 @@ let theirs: TestNomination;
 let draft: TestNomination;
 
 beforeAll(async () => {
-  season = await startSeasonHost();
+  season = await startSeasonHost({
+    // With a detour, even to the same endpoints, the functions run on the real DynamoDB client.
+    overrideEndpoints: (endpoints) => Promise.resolve(endpoints),
+  });
   theirs = await createSubmittedNomination(season, {
     person: `Siu ${markup}`,
     position: `Giám đốc ${markup}`,
@@ -46,6 +49,10 @@ beforeAll(async () => {
   });
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
+
+it("runs on the AWS SDK, without a request through the in-process client", () => {
+  expect(season.tableRequests()).toBe(0);
+});
 
 /** Returns the sign-in code from the newest email to an address. */
 const codeFor = async (email: string) =>

@@ -31,11 +31,7 @@ let played: TayNguyenResult;
 let papers: DemoOutput;
 
 beforeAll(async () => {
-  season = await startSeasonHost({
-    clockStart: demoYearStartMs,
-    // With a detour, even to the same endpoints, the functions run on the real DynamoDB client.
-    overrideEndpoints: (endpoints) => Promise.resolve(endpoints),
-  });
+  season = await startSeasonHost({ clockStart: demoYearStartMs });
   played = await playDemoYear(createScenarioContext(season.url));
   papers = await collectDemoOutput(season.url, {
     desk: demoUsers.desk,
@@ -47,10 +43,6 @@ beforeAll(async () => {
   await season.advanceTime(3 * 86_400_000);
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
-
-it("runs on the AWS SDK, without a request through the in-process client", () => {
-  expect(season.tableRequests()).toBe(0);
-});
 
 const eventsOf = async (id: string) =>
   (await season.items("work"))
