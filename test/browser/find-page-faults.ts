@@ -10,6 +10,14 @@ const checksScript = read(join(import.meta.dirname, "page-checks.js"));
 const Strings = z.array(z.string());
 
 /**
+ * For a tab that checks many pages. Chromium then receives and compiles axe once, and runs it in
+ * every document that the tab loads.
+ */
+export async function preloadPageChecks(page: Page): Promise<void> {
+  await page.addInitScript(axe + checksScript);
+}
+
+/**
  * Returns the accessibility, layout and `<head>` faults of an open page.
  *
  * Every page gets the layout check at three widths, and all of axe on a phone. What changes in dark
@@ -21,8 +29,9 @@ export async function findPageFaults(
   page: Page,
   checkedMarkup = new Set<string>(),
 ): Promise<readonly string[]> {
+  const isLoaded = await page.evaluate<boolean>("'axeFaults' in globalThis");
   // The content security policy does not apply to scripts evaluated through the debugger.
-  await page.evaluate(axe + checksScript);
+  if (!isLoaded) await page.evaluate(axe + checksScript);
   const call = async (expression: string) => Strings.parse(await page.evaluate(expression));
   const faults = await call("headFaults()");
   const checkLayout = async (width: number) => {

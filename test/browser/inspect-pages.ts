@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { openBrowserPage, phoneViewport } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageFaults, preloadPageChecks } from "./find-page-faults.ts";
 import { productPages, type ProductPage } from "./product-pages.ts";
 import { signInAs } from "./sign-in-as.ts";
 import { watchPage } from "./watch-page.ts";
@@ -48,6 +48,7 @@ export const inspectPages = (group: PageGroup) => {
   beforeAll(async () => {
     browser = await launchBrowser();
     ({ page } = await openBrowserPage(browser, stage.url));
+    await preloadPageChecks(page);
     devTools = await page.context().newCDPSession(page);
   });
   afterAll(() => browser.close());

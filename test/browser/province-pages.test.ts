@@ -5,7 +5,7 @@ import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { recordMeeting } from "../../infra/scenarios/demo/steps/province.ts";
 import { type SeasonHost, startSeasonHost } from "../journeys/season-host.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageFaults, preloadPageChecks } from "./find-page-faults.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import {
   browserProvince,
@@ -24,6 +24,7 @@ beforeAll(async () => {
   [host, browser] = await Promise.all([startSeasonHost(), launchBrowser()]);
   records = await seedBrowserProvince(host);
   ({ page } = await openBrowserPage(browser, host.url));
+  await preloadPageChecks(page);
 }, 300_000);
 afterAll(async () => {
   await browser.close();
