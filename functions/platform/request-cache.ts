@@ -3,10 +3,16 @@ import type { Clock } from "../ports/system.ts";
 
 /**
  * Memoises a factory: the value is created on first use and lives as long as the Lambda instance.
+ * It is kept per environment, because the embedded host runs all functions on one copy of the code.
  */
 export const once = <Value>(create: () => Value): (() => Value) => {
-  let cached: { readonly value: Value } | undefined;
-  return () => (cached ??= { value: create() }).value;
+  const byEnv = new WeakMap<object, { readonly value: Value }>();
+  return () => {
+    const { env } = process;
+    const cached = byEnv.get(env) ?? { value: create() };
+    byEnv.set(env, cached);
+    return cached.value;
+  };
 };
 
 /**
@@ -25,7 +31,7 @@ export const getRequestScope = (): object | undefined => cacheScopes.getStore();
 const maxAgeMs = 60_000;
 
 /** The cache key that the instance's requests share, and when it was made. */
-let recent: { readonly sinceMs: number } | undefined;
+const recent = /* @__PURE__ */ once((): { key?: { readonly sinceMs: number } } => ({}));
 
 /**
  * Runs reads whose results may be up to a minute old, because the warm instance keeps them. Use it
@@ -40,8 +46,10 @@ export function withRecentReads<Result>(
 ): Promise<Result> {
   if (!cacheScopes.getStore()) return read();
   const nowMs = Date.parse(clock.now());
-  if (!recent || Math.abs(nowMs - recent.sinceMs) >= maxAgeMs) recent = { sinceMs: nowMs };
-  return cacheScopes.run({ seen: recent, who: recent }, read);
+  const shared = recent();
+  if (!shared.key || Math.abs(nowMs - shared.key.sinceMs) >= maxAgeMs)
+    shared.key = { sinceMs: nowMs };
+  return cacheScopes.run({ seen: shared.key, who: shared.key }, read);
 }
 
 /**
@@ -75,7 +83,7 @@ export const createCachedReader = <Result>(
     result.then(
       (value) => {
         // A row that another function is about to write must not stay missing for a minute.
-        if (value === undefined && scope[kind] === recent) cache.results.delete(key);
+        if (value === undefined && scope[kind] === recent().key) cache.results.delete(key);
         cache.rows += countRows(value);
         if (cache.rows <= maxCachedRows) return;
         cache.results.clear();
@@ -90,7 +98,7 @@ export const createCachedReader = <Result>(
 
 /** Drops cached reads after a write. Registry entries are kept if `includeRegistry` is false. */
 export const invalidateRequestCache = (includeRegistry = true): void => {
-  if (includeRegistry) recent = undefined;
+  if (includeRegistry) delete recent().key;
   const scope = cacheScopes.getStore();
   if (!scope) return;
   scope.seen = {};

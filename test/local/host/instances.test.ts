@@ -6,16 +6,15 @@ import { expect, it } from "vitest";
 import { createVirtualClock } from "../../../infra/local/host/clock.ts";
 import { compileBundle } from "../../../infra/local/host/functions/compile-bundle.ts";
 import { createInstancePool } from "../../../infra/local/host/functions/instance-pool.ts";
-import { loadFunction } from "../../../infra/local/host/functions/load-bundle.ts";
+import { createFunctionLoader } from "../../../infra/local/host/functions/load-bundle.ts";
 import { createTempFolder } from "./test-host.ts";
 
 /** A bundle whose handlers request a URL over a keep-alive connection, as SDK clients do. */
 const bundleSource = `
 const { Agent, get } = require("node:http");
-const agent = new Agent({ keepAlive: true });
-const ask = (url) =>
+const ask = (agent) => (url) =>
   new Promise((resolve) => get(url, { agent }, (answer) => answer.resume().on("end", resolve)));
-for (const name of ["One", "Two"]) exports[name] = () => ask;`;
+for (const name of ["One", "Two"]) exports[name] = () => ask(new Agent({ keepAlive: true }));`;
 
 const noop = () => Promise.resolve();
 
@@ -27,14 +26,15 @@ it("closes the connections of a discarded function and keeps the others", async 
   const { port } = server.address() as AddressInfo;
   const connections = promisify(server.getConnections.bind(server));
 
-  const program = compileBundle(bundleSource, folder.path);
+  const loadFunction = createFunctionLoader(
+    compileBundle(bundleSource, folder.path),
+    createVirtualClock(),
+  );
   const load = (name: string) =>
     Promise.resolve(
       loadFunction({
         name,
-        program,
         env: {},
-        clock: createVirtualClock(),
         database: undefined,
         print: () => undefined,
       }),
@@ -50,6 +50,31 @@ it("closes the connections of a discarded function and keeps the others", async 
   await pool.use("One", noop, () => true);
   await expect.poll(() => connections()).toBe(1);
   server.close();
+});
+
+it("evaluates a module once for all functions, and gives each its own environment and log", async () => {
+  await using folder = await createTempFolder();
+  const source = `
+    let calls = 0;
+    const tell = async () => {
+      await null;
+      console.log(process.env.OWNER);
+      return (calls += 1);
+    };
+    for (const name of ["One", "Two"]) exports[name] = () => tell;`;
+  const load = createFunctionLoader(compileBundle(source, folder.path), createVirtualClock());
+  const lines: string[] = [];
+  const handlers = ["One", "Two"].map(
+    (name) =>
+      load({
+        name,
+        env: { OWNER: name },
+        database: undefined,
+        print: (_level, text) => lines.push(`${name} printed ${text}`),
+      }).handler,
+  );
+  expect(await Promise.all(handlers.map((handler) => handler({}, {})))).toEqual([1, 2]);
+  expect(lines).toEqual(["One printed One", "Two printed Two"]);
 });
 
 it("loads one replacement when several invocations find an instance unusable", async () => {

@@ -4,12 +4,12 @@ import type { VirtualClock } from "../clock.ts";
 import type { DynamodbEmulator } from "../../emulators/dynamodb/start-dynamodb.ts";
 import type { LogFile } from "../monitoring/log-file.ts";
 import type { Bundle } from "./bundler.ts";
-import { compileBundle, type CompiledBundle } from "./compile-bundle.ts";
+import { compileBundle } from "./compile-bundle.ts";
 import { maxConcurrentCalls } from "./concurrency.ts";
 import { toFunctionError } from "./function-error.ts";
 import { createInstancePool } from "./instance-pool.ts";
 import type { Invocation, Invoke } from "./invocation.ts";
-import { loadFunction, type LoadedFunction, type LoadOptions } from "./load-bundle.ts";
+import { createFunctionLoader, type LoadedFunction, type LoadOptions } from "./load-bundle.ts";
 import { invokeHandler } from "./invoke-handler.ts";
 import { currentInvocation } from "./current-invocation.ts";
 import { createSemaphore } from "./semaphore.ts";
@@ -23,7 +23,9 @@ export type FunctionRunner = {
 
 /** Function code that runs outside the host's process. */
 export type ExternalCode = {
-  readonly load: (options: Omit<LoadOptions, "program" | "database">) => Promise<LoadedFunction>;
+  readonly load: (
+    options: Omit<LoadOptions, "database"> & { readonly clock: VirtualClock },
+  ) => Promise<LoadedFunction>;
   readonly close: () => Promise<void>;
 };
 
@@ -50,14 +52,15 @@ export const createFunctionRunner = (deps: FunctionRunnerDeps): FunctionRunner =
     const requestId = currentInvocation.getStore()?.requestId;
     log.write({ at: new Date(clock.now()).toISOString(), name, requestId, level, text });
   };
-  let program: Promise<CompiledBundle> | undefined;
+  let loader: Promise<(options: LoadOptions) => LoadedFunction> | undefined;
   const pool = createInstancePool(async (name) => {
-    const options = { name, env: envOf(name), clock, print: print(name) };
-    if ("load" in bundle) return bundle.load(options);
-    program ??= bundle.text().then((text) => compileBundle(text, bundle.folder));
-    return loadFunction({
+    const options = { name, env: envOf(name), print: print(name) };
+    if ("load" in bundle) return bundle.load({ ...options, clock });
+    loader ??= bundle
+      .text()
+      .then((text) => createFunctionLoader(compileBundle(text, bundle.folder), clock));
+    return (await loader)({
       ...options,
-      program: await program,
       database: database?.({ name, grants: functions[name]?.grants ?? {} }),
     });
   });

@@ -1,9 +1,9 @@
-import type { Agent } from "node:http";
 import type { VirtualClock } from "../clock.ts";
 import { isRecord } from "../../is-record.ts";
 import type { SendDynamodbRequest } from "../../emulators/dynamodb/authorizer.ts";
 import { databaseGlobalKey } from "../../emulators/dynamodb/in-process-client.ts";
 import type { CompiledBundle } from "./compile-bundle.ts";
+import { getCurrentInstance, type Instance, runInInstance } from "./current-instance.ts";
 import { createSandboxConsole } from "./sandbox-console.ts";
 import { createSandboxProcess } from "./sandbox-process.ts";
 import { createSandboxRequire } from "./sandbox-require.ts";
@@ -17,52 +17,51 @@ export type LoadedFunction = {
 };
 
 /** What a function instance is started with. */
-export type LoadOptions = {
-  readonly name: string;
-  /** The bundle that contains the function. */
-  readonly program: CompiledBundle;
-  readonly env: Readonly<Record<string, string>>;
-  readonly clock: VirtualClock;
-  /** Set if the database emulator runs in this process. */
-  readonly database: SendDynamodbRequest | undefined;
-  /** Receives each line that the function logs. */
-  readonly print: (level: string, text: string) => void;
-};
+export type LoadOptions = Omit<Instance, "agents">;
 
 /**
- * Loads one function from the bundle with its own environment, clock, console and modules.
+ * Creates the loader of a bundle's functions. They share one copy of its modules, because V8
+ * optimises code much better when it does not meet a copy of each class per function. Each has its
+ * own environment, log and permissions.
  */
-export const loadFunction = ({
-  name,
-  program,
-  env,
-  clock,
-  database,
-  print,
-}: LoadOptions): LoadedFunction => {
-  const output = (level: string) => ({
-    write: (line: string) => {
-      // Powertools writes its warnings to stderr too.
-      print(line.startsWith('{"level":"WARN"') ? "WARN" : level, line.trimEnd());
-      return true;
-    },
-  });
-  const process = createSandboxProcess({
-    name,
-    env,
-    stdout: output("INFO"),
-    stderr: output("ERROR"),
-  });
+export function createFunctionLoader(
+  program: CompiledBundle,
+  clock: VirtualClock,
+): (options: LoadOptions) => LoadedFunction {
+  let copy: { readonly exported: unknown; readonly names: Set<string> } | undefined;
+  return (options) => {
+    const { name } = options;
+    const instance: Instance = { ...options, env: { ...options.env }, agents: [] };
+    const handler = runInInstance(instance, () => {
+      // An instance that replaces a discarded one must not inherit the state of its modules.
+      if (!copy || copy.names.has(name))
+        copy = { exported: evaluateBundle(program, clock), names: new Set() };
+      copy.names.add(name);
+      return findHandler(name, copy.exported);
+    });
+    return {
+      handler: (event, context) => runInInstance(instance, () => handler(event, context)),
+      closeIdleConnections: () => {
+        for (const agent of instance.agents) {
+          agent.maxFreeSockets = 0;
+          for (const socket of Object.values(agent.freeSockets).flat()) socket?.destroy();
+        }
+      },
+    };
+  };
+}
+
+/** Returns the bundle's exports. Its modules see the host's clock and the current instance. */
+function evaluateBundle(program: CompiledBundle, clock: VirtualClock): unknown {
+  const process = createSandboxProcess();
   const Date = virtualDate(clock.now);
-  const console = createSandboxConsole(print);
-  const agents: Agent[] = [];
-  const require = createSandboxRequire(process, env, agents);
+  const console = createSandboxConsole();
   const globals = createSandboxGlobals({
     process,
     Date,
     console,
     Reflect: copyReflect(),
-    ...(database && { [databaseGlobalKey]: database }),
+    [databaseGlobalKey]: callOwnDatabase,
   });
   const module = { exports: {} };
   program({
@@ -72,21 +71,19 @@ export const loadFunction = ({
     Reflect: globals["Reflect"],
     globalThis: globals,
     global: globals,
-    require,
+    require: createSandboxRequire(process),
     module,
     exports: module.exports,
-    __filename: `/var/task/${name}.js`,
+    __filename: "/var/task/functions.js",
     __dirname: "/var/task",
   });
-  return {
-    handler: findHandler(name, module.exports),
-    closeIdleConnections: () => {
-      for (const agent of agents) {
-        agent.maxFreeSockets = 0;
-        for (const socket of Object.values(agent.freeSockets).flat()) socket?.destroy();
-      }
-    },
-  };
+  return module.exports;
+}
+
+const callOwnDatabase: SendDynamodbRequest = (operation, input) => {
+  const { name, database } = getCurrentInstance();
+  if (!database) throw new Error(`${name} has no in-process database`);
+  return database(operation, input);
 };
 
 const findHandler = (name: string, exported: unknown): Handler => {
@@ -96,10 +93,7 @@ const findHandler = (name: string, exported: unknown): Handler => {
   return (event, context): unknown => Reflect.apply(handler, undefined, [event, context]);
 };
 
-/**
- * Creates a per-function `globalThis`. Reads fall through to the real one, and writes stay with the
- * function.
- */
+/** Reads of the bundle's `globalThis` fall through to the real one, and writes do not. */
 const createSandboxGlobals = (
   members: Readonly<Record<PropertyKey, unknown>>,
 ): Readonly<Record<string, unknown>> => {
@@ -115,8 +109,8 @@ const createSandboxGlobals = (
 };
 
 /**
- * Libraries attach decorator helpers to `Reflect`. On the real one they would keep their function
- * in memory.
+ * Libraries attach decorator helpers to `Reflect`. On the real one they would keep the bundle in
+ * memory.
  */
 const copyReflect = (): object =>
   Object.defineProperties({}, Object.getOwnPropertyDescriptors(Reflect));

@@ -1,4 +1,5 @@
 import { format } from "node:util";
+import { getCurrentInstance } from "./current-instance.ts";
 
 const levels = {
   log: "INFO",
@@ -9,12 +10,12 @@ const levels = {
   error: "ERROR",
 } as const;
 
-/** Creates a `console` that passes each line to `print` with its Lambda log level. */
-export const createSandboxConsole = (print: (level: string, text: string) => void): Console => {
+/** Creates a `console` that logs each line for the current instance, with its Lambda log level. */
+export const createSandboxConsole = (): Console => {
   const sandboxed = { ...console };
   for (const method of ["log", "info", "debug", "trace", "warn", "error"] as const) {
     sandboxed[method] = (...args: readonly unknown[]) => {
-      print(levels[method], format(...args));
+      getCurrentInstance().print(levels[method], format(...args));
     };
   }
   return sandboxed;

@@ -1,33 +1,23 @@
 import { Writable } from "node:stream";
-
-type Output = { readonly write: (text: string) => boolean };
-
-type SandboxProcessOptions = {
-  readonly name: string;
-  readonly env: Readonly<Record<string, string>>;
-  readonly stdout: Output;
-  readonly stderr: Output;
-};
+import { getCurrentInstance } from "./current-instance.ts";
 
 /**
- * Creates the `process` that a function sees. It has only the function's environment variables, and
+ * Creates the `process` that a function sees. It has only the current instance's variables, and
  * cannot end the host or listen to its events.
  */
-export const createSandboxProcess = ({
-  name,
-  env,
-  stdout,
-  stderr,
-}: SandboxProcessOptions): object => {
+export const createSandboxProcess = (): object => {
   const forbid = (methodName: string) => () => {
+    const { name } = getCurrentInstance();
     throw new Error(`${name} called process.${methodName}, which would affect the whole host`);
   };
   const overrides: Record<PropertyKey, unknown> = {
-    env: { ...env },
-    argv: ["node", name],
+    get env() {
+      return getCurrentInstance().env;
+    },
+    argv: ["node", "functions.js"],
     execArgv: [],
-    stdout: streamTo(stdout),
-    stderr: streamTo(stderr),
+    stdout: createLogStream("INFO"),
+    stderr: createLogStream("ERROR"),
     exit: forbid("exit"),
     abort: forbid("abort"),
     kill: forbid("kill"),
@@ -50,11 +40,13 @@ export const createSandboxProcess = ({
 };
 
 /** A real stream, because Powertools builds its own `Console` on `process.stdout`. */
-const streamTo = (output: Output): Writable =>
+const createLogStream = (level: string): Writable =>
   new Writable({
     decodeStrings: false,
     write: (chunk: string | Buffer, _encoding, done) => {
-      output.write(chunk.toString());
+      const line = chunk.toString().trimEnd();
+      // Powertools writes its warnings to stderr too.
+      getCurrentInstance().print(line.startsWith('{"level":"WARN"') ? "WARN" : level, line);
       done();
     },
   });

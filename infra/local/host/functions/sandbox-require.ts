@@ -3,27 +3,24 @@ import { createRequire, isBuiltin } from "node:module";
 import { homedir } from "node:os";
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import { isRecord } from "../../is-record.ts";
+import { getCurrentInstance } from "./current-instance.ts";
 
 const builtin: (id: string) => unknown = createRequire(import.meta.url);
 
 /**
  * Creates a bundle's `require`, limited to Node built-ins. It hides the home folder, where the SDK
  * would find the user's AWS files, and blocks child processes, which would inherit the host's
- * environment. HTTP agents that the bundle creates are added to `agents`.
+ * environment.
  */
-export const createSandboxRequire = (
-  sandboxProcess: object,
-  env: NodeJS.ProcessEnv,
-  agents: Agent[],
-) => {
+export const createSandboxRequire = (sandboxProcess: object) => {
   const replaced: Readonly<Record<string, unknown>> = {
     process: sandboxProcess,
-    http: overlay(builtin("node:http"), { Agent: trackedAgentClass(agents) }),
+    http: overlay(builtin("node:http"), { Agent: TrackedAgent }),
     os: overlay(builtin("node:os"), { homedir: () => `${homedir()}/.none` }),
     child_process: forbidAll(builtin("node:child_process"), "child_process"),
     cluster: forbidAll(builtin("node:cluster"), "cluster"),
     worker_threads: overlay(builtin("node:worker_threads"), {
-      Worker: workerClassWithEnv(env),
+      Worker: WorkerWithEnv,
     }),
   };
   return (id: string): unknown => {
@@ -49,17 +46,15 @@ const forbidAll = (target: unknown, name: string): unknown =>
     ]),
   );
 
-const trackedAgentClass = (agents: Agent[]): unknown =>
-  class extends Agent {
-    constructor(options?: AgentOptions) {
-      super(options);
-      agents.push(this);
-    }
-  };
+class TrackedAgent extends Agent {
+  constructor(options?: AgentOptions) {
+    super(options);
+    getCurrentInstance().agents.push(this);
+  }
+}
 
-const workerClassWithEnv = (env: NodeJS.ProcessEnv): unknown =>
-  class extends Worker {
-    constructor(file: string | URL, options: WorkerOptions = {}) {
-      super(file, { env, ...options });
-    }
-  };
+class WorkerWithEnv extends Worker {
+  constructor(file: string | URL, options: WorkerOptions = {}) {
+    super(file, { env: getCurrentInstance().env, ...options });
+  }
+}
