@@ -1,6 +1,5 @@
 import { provide } from "../../platform/inject.ts";
 import { indexRendered } from "../index-rendered.ts";
-import { writeWorkbook } from "../spreadsheets/write-workbook.ts";
 import { issued } from "./documents.ts";
 
 export const packFiles = provide(
@@ -19,5 +18,9 @@ export const makeDocument = provide("makeDocument", () =>
 
 /** Provides the `.xlsx` renderer. */
 export const makeWorkbook = provide("makeWorkbook", () =>
-  indexRendered(issued.get, () => ({ kind: "sheet" }), writeWorkbook),
+  indexRendered(
+    issued.get,
+    () => ({ kind: "sheet" }),
+    async (workbook) => (await import("../spreadsheets/write-workbook.ts")).writeWorkbook(workbook),
+  ),
 );
