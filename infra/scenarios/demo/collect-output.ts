@@ -48,13 +48,27 @@ export const waitForPublishedDecision = async (
     }
     return undefined;
   });
-  const published = await pollUntil("its publication", async () => {
+  return { path, decisionPath, published: await waitForPublication(baseUrl, path) };
+};
+
+/**
+ * Waits until the first decision that `signer` signed is published. It polls the mailbox, because
+ * polling the pages would slow the workflow that it waits for.
+ */
+export async function waitForAnnouncedDecision(baseUrl: string, signer: string): Promise<void> {
+  const path = await pollUntil(`the announcement to ${signer}`, async () => {
+    const mails = await fetchEmailsTo(baseUrl, signer);
+    return mails.flatMap(({ text }) => /\/verify\/\d+\/\d{4}/u.exec(text)?.[0] ?? []).at(-1);
+  });
+  await waitForPublication(baseUrl, path);
+}
+
+const waitForPublication = (baseUrl: string, path: string) =>
+  pollUntil(`the publication of ${path}`, async () => {
     const response = await fetch(baseUrl + path, { headers: { accept: "application/json" } });
     const parsed = PublishedDecision.safeParse(await response.json());
     return parsed.success && parsed.data.state === "published" ? parsed.data : undefined;
   });
-  return { path, decisionPath, published };
-};
 
 /** Downloads the issued decision, its certificates, the minutes, a submission and the timelines, signed in as the desk. */
 export const collectDemoOutput = async (

@@ -1,6 +1,6 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { demoUsers, demoReviewerFor } from "./demo-users.ts";
-import { waitForPublishedDecision } from "./collect-output.ts";
+import { waitForAnnouncedDecision } from "./collect-output.ts";
 import { waitForEmailedLink } from "./mailbox.ts";
 import {
   confirmByHead,
@@ -101,17 +101,24 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
 
   await scene("2022-10-03T08:30", "dossiers are written and sent in", async () => {
     await uploadScoringScale(baseUrl, 2022);
-    const written = [];
-    for (const entry of seedNominations) {
-      const input = buildSeedInput(entry, findNominee(entry.nominee));
-      const isDraft = entry.progress === "draft";
-      const id = await draftNomination(baseUrl, input);
-      if (!isDraft) await confirmByHead(baseUrl, id, input);
-      await uploadFiles(baseUrl, id, input.officer, input.files);
-      written.push({ id, input, isDraft });
-    }
-    // The files of one dossier were checked while the next was written.
-    for (const { id, input, isDraft } of written) {
+    const dossiers = seedNominations.map((entry) => ({
+      id: demoNominationId(entry.season, entry.award, findNominee(entry.nominee).name),
+      input: buildSeedInput(entry, findNominee(entry.nominee)),
+      isDraft: entry.progress === "draft",
+    }));
+    // The officers write side by side, so that the host works while the database commits.
+    const byOfficer = Map.groupBy(dossiers, ({ input }) => input.officer);
+    await Promise.all(
+      [...byOfficer.values()].map(async (ownDossiers) => {
+        for (const { id, input, isDraft } of ownDossiers) {
+          await draftNomination(baseUrl, input);
+          if (!isDraft) await confirmByHead(baseUrl, id, input);
+          await uploadFiles(baseUrl, id, input.officer, input.files);
+        }
+      }),
+    );
+    // One at a time, because the lists show dossiers in the order of their submission.
+    for (const { id, input, isDraft } of dossiers) {
       await waitForFileChecks(baseUrl, id, input.officer, input.files);
       if (!isDraft) await submitNomination(baseUrl, id, input.officer);
     }
@@ -171,7 +178,7 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
     await draftDecision(baseUrl, demoUsers.desk, adHocSeason, "MERIT_CHAIR");
     await draftDecision(baseUrl, demoUsers.desk, adHocSeason, "MERIT_BCH");
     await signByMail(baseUrl, demoUsers.chairman, getAward("MERIT_CHAIR").name.vi);
-    await waitForPublishedDecision(baseUrl, demoUsers.desk, adHocSeason);
+    await waitForAnnouncedDecision(baseUrl, demoUsers.chairman);
     await waitForEmailedLink(baseUrl, demoUsers.chairman, "sign", getAward("MERIT_BCH").name.vi);
   });
   await scene("2022-10-10T09:30", "the next year is opened, and the first pledge", async () => {

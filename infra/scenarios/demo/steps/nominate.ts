@@ -63,11 +63,11 @@ export const draftNomination = async (
   if (!page.forms.some(postsTo(page, details))) return id;
   const { achievements, earlierAwards, merit, report } = nomination;
   const texts = { achievements, earlierAwards, ...(merit !== undefined && { merit }) };
-  await saveDetails(officer, page, report ? { ...texts, ...reportTexts(report) } : texts);
-  if (report) {
-    const figures = await officer.open(`/nominations/${id}/details?part=figures`);
-    await saveDetails(officer, figures, report.figures);
-  }
+  const figures = await saveDetails(officer, page, {
+    ...texts,
+    ...(report && reportTexts(report)),
+  });
+  if (report) await saveDetails(officer, figures, report.figures);
   const { officer: address, scoredAs } = nomination;
   if (scoredAs !== undefined)
     await submitSelfScores(baseUrl, id, { officer: address, nominee: scoredAs });
@@ -76,6 +76,7 @@ export const draftNomination = async (
 
 const reportTexts = ({ about, methods }: Report) => ({ about, methods });
 
+/** Saves one part of the details, and returns the page of the next part. */
 const saveDetails = async (
   officer: SimulatedBrowser,
   page: BrowserPage,
@@ -83,6 +84,7 @@ const saveDetails = async (
 ) => {
   const saved = await officer.send(page, postsTo(page, new URL(page.url).pathname), fields);
   if (saved.status >= 400) throw new Error(`Saving the nomination details failed: ${saved.text}`);
+  return saved;
 };
 
 /**
@@ -107,10 +109,11 @@ export const requestHeadConfirmation = async (
   id: string,
   { officer, award, report }: NominationInput,
 ): Promise<string | undefined> => {
+  if (!report) return undefined;
   const browser = await signedInBrowser(baseUrl, officer);
   const path = `/nominations/${id}/report`;
   const page = await browser.open(path);
-  if (!report || !page.forms.some(postsTo(page, path))) return undefined;
+  if (!page.forms.some(postsTo(page, path))) return undefined;
   const { name, email } = report.head;
   await browser.send(page, postsTo(page, path), { who: "other", headName: name, headEmail: email });
   return waitForEmailedLink(baseUrl, email, "report", getAward(award).name.vi);
