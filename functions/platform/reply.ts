@@ -1,7 +1,7 @@
 import { createElement } from "hono/jsx";
 import type { Language } from "../../schemas/primitives.ts";
 import { PageContextProvider } from "./components/use-page-context.ts";
-import { contentDisposition } from "./pure/content-disposition.ts";
+import { contentDisposition } from "./pure/files/content-disposition.ts";
 import type { PageContext } from "./pure/page-context.ts";
 
 /** A cookie to set. `maxAge` is in seconds, and 0 deletes the cookie. */

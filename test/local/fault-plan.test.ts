@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { watchAlarms } from "../../infra/scenarios/faults/naming.ts";
+import { watchAlarms } from "../../infra/scenarios/faults/disruptions/naming.ts";
 import {
   getKind,
   kindNames,

@@ -9,9 +9,9 @@ import { parseUploadKey, buildUploadKey } from "../../../schemas/files/upload-ke
 import type { DossierFileStore, UploadForm } from "../../ports/files.ts";
 import type { Random } from "../../ports/system.ts";
 import { Altered } from "../../platform/pure/errors.ts";
-import { fileNameForType } from "../../platform/pure/file-name.ts";
+import { fileNameForType } from "../../platform/pure/files/file-name.ts";
 import { callAws } from "../aws-errors.ts";
-import { contentDisposition } from "../../platform/pure/content-disposition.ts";
+import { contentDisposition } from "../../platform/pure/files/content-disposition.ts";
 
 /** On AWS a form also ends with the function's credentials, so pages promise only an hour. */
 const formExpirySeconds = 12 * 3600;

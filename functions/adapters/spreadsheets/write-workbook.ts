@@ -1,5 +1,5 @@
 import type { Sheet, SheetCell, SheetDay, Workbook } from "../../../schemas/documents/workbook.ts";
-import { escapeFormula } from "../../platform/pure/csv.ts";
+import { escapeFormula } from "../../platform/pure/files/csv.ts";
 import { columnName } from "../../platform/pure/tables/cells.ts";
 import {
   escapeXml,

@@ -28,7 +28,7 @@ import { amendMessages } from "./amend.messages.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { buildAmendment, startAmendment } from "./start-amendment.ts";
 import { respellAwardees } from "./respell-awardees.ts";
-import { withoutAcademicTitles } from "../../platform/pure/academic-titles.ts";
+import { withoutAcademicTitles } from "../../platform/pure/people/academic-titles.ts";
 import { signingSeat } from "../sign/signature-work.rules.ts";
 
 type AmendRequest = Pick<AuthorisedRequest, "pageContext" | "params" | "method" | "form">;

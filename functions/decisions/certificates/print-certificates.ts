@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import { toFileSlug } from "../../platform/pure/file-name.ts";
+import { toFileSlug } from "../../platform/pure/files/file-name.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { pdfReply, type Reply } from "../../platform/reply.ts";

@@ -9,7 +9,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import { legalTermsOn } from "../document/legal-terms.rules.ts";
 import type { Signer } from "../signer/signer.rules.ts";
-import { withoutAcademicTitles } from "../../platform/pure/academic-titles.ts";
+import { withoutAcademicTitles } from "../../platform/pure/people/academic-titles.ts";
 import { listSubmissionCitations } from "../../nominations/dossier/province-submission.rules.ts";
 import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";

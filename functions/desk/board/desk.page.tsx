@@ -13,19 +13,19 @@ import { StateTag } from "../../platform/components/state-tag.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { DeskRow } from "../actions/desk.rules.ts";
-import { StalledSection } from "./stalled.page.tsx";
+import { StalledSection } from "./alerts/stalled.page.tsx";
 import { isFiltered, type DeskFilter } from "../actions/desk-filter.rules.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FilterForm } from "./desk-filter.page.tsx";
 import { DeskTable } from "./desk-table.page.tsx";
 import { deskMessages } from "./desk.messages.ts";
-import { OperationNotices, type OperationWarnings } from "./operation.page.tsx";
+import { OperationNotices, type OperationWarnings } from "./alerts/operation.page.tsx";
 import { AlreadyRemindedNotice } from "../../work/stalls/reminded.page.tsx";
 import { stallMessages } from "../../work/stalls/stalls.messages.ts";
-import type { StallGroup } from "./stall-groups.rules.ts";
+import type { StallGroup } from "./alerts/stall-groups.rules.ts";
 import type { TaskRow } from "../../work/task.rules.ts";
-import { LateWork } from "./late-work.page.tsx";
+import { LateWork } from "./alerts/late-work.page.tsx";
 import { Pipeline, type PipelineProps } from "./pipeline.page.tsx";
 
 /** Notices shown on the desk's list after an action, passed in the `said` query parameter. */

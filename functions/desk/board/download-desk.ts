@@ -2,7 +2,7 @@ import * as providers from "../../adapters/providers.ts";
 import { inject, type DepsFrom } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { formatCsv } from "../../platform/pure/csv.ts";
+import { formatCsv } from "../../platform/pure/files/csv.ts";
 import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
 import { csvReply, xlsxReply, type Reply } from "../../platform/reply.ts";
 import type { DeskRow } from "../actions/desk.rules.ts";
@@ -10,7 +10,7 @@ import { parseDeskFilter } from "../actions/desk-filter.rules.ts";
 import { buildDeskSheet } from "./desk-workbook.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 import { loadOpenNominations } from "./list-desk.ts";
-import { loadRowsWithStalls } from "./stalled-rows.ts";
+import { loadRowsWithStalls } from "./alerts/stalled-rows.ts";
 
 const dependencies = [
   providers.clock,

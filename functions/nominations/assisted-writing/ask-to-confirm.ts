@@ -9,7 +9,7 @@ import { addSeconds } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { findOwnerSeat } from "../../platform/pure/permissions.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";

@@ -6,7 +6,7 @@ import type { PageRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../dossier/change-draft.ts";

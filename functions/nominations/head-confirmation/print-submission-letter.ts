@@ -3,7 +3,7 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toFileSlug } from "../../platform/pure/file-name.ts";
+import { toFileSlug } from "../../platform/pure/files/file-name.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { pdfReply, seeOther, type Reply } from "../../platform/reply.ts";
 import { buildChecklist } from "../dossier/checklist.rules.ts";

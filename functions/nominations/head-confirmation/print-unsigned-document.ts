@@ -1,7 +1,7 @@
 import type { GeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { toFileSlug } from "../../platform/pure/file-name.ts";
+import { toFileSlug } from "../../platform/pure/files/file-name.ts";
 import { pdfReply, seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadDocumentInput } from "./load-document-input.ts";

@@ -3,7 +3,7 @@ import type { Organisation, Person } from "../../../schemas/registry/registry.ts
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { reportMessages } from "../letters/report.messages.ts";
 
 /**

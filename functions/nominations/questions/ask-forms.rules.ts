@@ -4,7 +4,7 @@ import type { Person } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { officeMessages } from "../consultation/offices.messages.ts";
 import { officeVerdicts } from "../consultation/offices.rules.ts";
 import { questionMessages } from "../consultation/questions.messages.ts";

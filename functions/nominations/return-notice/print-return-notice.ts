@@ -8,7 +8,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { toFileSlug } from "../../platform/pure/file-name.ts";
+import { toFileSlug } from "../../platform/pure/files/file-name.ts";
 import { pdfReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationStore } from "../../ports/nominations/nominations.ts";

@@ -3,7 +3,7 @@ import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Participant } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { normalisePersonForSearch } from "../../../schemas/values/normalise-text.ts";
 
 /** The data that shows who has a conflict of interest with a nomination. */

@@ -1,6 +1,6 @@
 import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import { sanitiseFileName, fileNameForType } from "../../platform/pure/file-name.ts";
+import { sanitiseFileName, fileNameForType } from "../../platform/pure/files/file-name.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { UploadedFile } from "../../ports/files.ts";
 

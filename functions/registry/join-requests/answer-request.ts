@@ -6,7 +6,7 @@ import type { PageRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -4,7 +4,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { deadlineFacts } from "../../../schemas/rules/deadline.rules.ts";
 import { administratorSeat, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 
 /** The province confirms a cooperative that asks to join. If it refuses, the officer may ask again. */
 export function joinWork(

@@ -1,5 +1,5 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import type { SeatEvent, SeatProposal } from "../../../schemas/registry/seat-change.ts";

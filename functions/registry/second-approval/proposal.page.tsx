@@ -21,7 +21,7 @@ import {
   formatLongDate,
 } from "../../../schemas/values/dates.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { normaliseMailbox } from "../../platform/pure/same-person.ts";
+import { normaliseMailbox } from "../../platform/pure/people/same-person.ts";
 import { RegulationDetails, SimulationResults } from "../vote-rules/rule-simulation.page.tsx";
 import type { RuleSimulation } from "../vote-rules/rule-simulation.rules.ts";
 import type { ProposalState } from "../proposals/second-approval.rules.ts";

@@ -3,10 +3,10 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
-import { authorityMessages } from "./authority.messages.ts";
-import { ProposalsTable } from "./registry-authority.page.tsx";
-import { SeasonsTable } from "./registry-calendar.page.tsx";
-import { RegistryClusters } from "./registry-clusters.page.tsx";
+import { authorityMessages } from "./sections/authority.messages.ts";
+import { ProposalsTable } from "./sections/registry-authority.page.tsx";
+import { SeasonsTable } from "./sections/registry-calendar.page.tsx";
+import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
 import { RegistrySearchForm } from "./registry-search.page.tsx";
 import type {
   ClustersView,

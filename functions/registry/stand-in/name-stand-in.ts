@@ -10,7 +10,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { assignRoles } from "../seats/assign-roles.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";

@@ -8,7 +8,7 @@ import type {
 import { filesOfVersion } from "../../nominations/files/file-order.rules.ts";
 import { hashDossier } from "../../nominations/routing/submission.rules.ts";
 import { Altered } from "../../platform/pure/errors.ts";
-import { fileNameForType, toFileSlug } from "../../platform/pure/file-name.ts";
+import { fileNameForType, toFileSlug } from "../../platform/pure/files/file-name.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadBlocMinutes } from "../../votes/minutes/bloc-minutes.ts";
 import { drawSessionMinutes } from "../../votes/minutes/draw-session-minutes.ts";

@@ -2,7 +2,7 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { currentFiles } from "../../nominations/files/file-order.rules.ts";
 import { Altered, NotFound } from "../../platform/pure/errors.ts";
-import { toFileSlug } from "../../platform/pure/file-name.ts";
+import { toFileSlug } from "../../platform/pure/files/file-name.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { drawSessionMinutes } from "./draw-session-minutes.ts";

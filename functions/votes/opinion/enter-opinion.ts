@@ -11,7 +11,7 @@ import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {
   ballotForm,

@@ -4,7 +4,7 @@ import type { BallotAnswer, Session, Voter } from "../../../schemas/votes/sessio
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { StaleWrite, NotFound, Unavailable } from "../../platform/pure/errors.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { encryptAnswers } from "../casting/submit-ballot.ts";

@@ -3,7 +3,7 @@ import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isNominee } from "../../nominations/routing/recusal.rules.ts";
 import type { Deps } from "../../ports/deps.ts";

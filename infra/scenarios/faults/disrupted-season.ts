@@ -6,7 +6,7 @@ import { createScenarioContext } from "../demo/scenario.ts";
 import { openSceneProgress } from "../demo/scenarios.ts";
 import { loadBaseRegistry, loadDemoRegistry } from "../demo/start-demo.ts";
 import { describeError } from "../../local/errors.ts";
-import { hostKilled } from "./host-disruptions.ts";
+import { hostKilled } from "./disruptions/host-disruptions.ts";
 import { getKind } from "./plan-disruptions.ts";
 import { PlannedDisruption, type SeasonMessage, type DisruptionKind } from "./disruption.ts";
 import { startDisruptedHost } from "./disrupted-host.ts";

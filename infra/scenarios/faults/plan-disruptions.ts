@@ -1,9 +1,9 @@
-import { hostKilled, hostDisruptions } from "./host-disruptions.ts";
-import { mailDisruptions } from "./mail-disruptions.ts";
-import { restoreDisruptions } from "./restore-disruptions.ts";
+import { hostKilled, hostDisruptions } from "./disruptions/host-disruptions.ts";
+import { mailDisruptions } from "./disruptions/mail-disruptions.ts";
+import { restoreDisruptions } from "./disruptions/restore-disruptions.ts";
 import { readScript } from "./scenes.ts";
 import { createSeededRandom } from "./seeded-random.ts";
-import { serviceDisruptions } from "./service-disruptions.ts";
+import { serviceDisruptions } from "./disruptions/service-disruptions.ts";
 import { kindName, type PlannedDisruption, type DisruptionKind } from "./disruption.ts";
 
 const disruptionKinds = [

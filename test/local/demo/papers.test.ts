@@ -1,7 +1,7 @@
 import { Document } from "mupdf";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../functions/adapters/inspection/inspect-file.ts";
-import { sanitiseFileName } from "../../../functions/platform/pure/file-name.ts";
+import { sanitiseFileName } from "../../../functions/platform/pure/files/file-name.ts";
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
 import { awards } from "../../../schemas/catalogue/awards.ts";

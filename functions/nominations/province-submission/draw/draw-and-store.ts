@@ -13,7 +13,7 @@ import {
   findUnprintableTexts,
   type UnprintableText,
 } from "../../../../schemas/values/printable.ts";
-import { withoutAcademicTitles } from "../../../platform/pure/academic-titles.ts";
+import { withoutAcademicTitles } from "../../../platform/pure/people/academic-titles.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { citeSubmission } from "../../dossier/province-submission.rules.ts";

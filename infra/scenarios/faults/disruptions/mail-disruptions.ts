@@ -1,10 +1,10 @@
 import * as z from "zod";
-import { pollUntil } from "../demo/browser.ts";
-import { demoReviewerFor, demoUsers } from "../demo/demo-users.ts";
-import type { Fault } from "./fault-proxies.ts";
+import { pollUntil } from "../../demo/browser.ts";
+import { demoReviewerFor, demoUsers } from "../../demo/demo-users.ts";
+import type { Fault } from "../fault-proxies.ts";
 import { findOnDesk, signInAgain, watchAlarms } from "./naming.ts";
-import { only, readScript } from "./scenes.ts";
-import { ensure, type DisruptionKind } from "./disruption.ts";
+import { only, readScript } from "../scenes.ts";
+import { ensure, type DisruptionKind } from "../disruption.ts";
 import { bystander, countDelivered, remindReviewer, requestPage } from "./user-actions.ts";
 
 const SendEmail = z.looseObject({ Destination: z.object({ ToAddresses: z.tuple([z.string()]) }) });

@@ -1,28 +1,28 @@
-import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { Objection } from "../../../schemas/nominations/objection.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
-import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { ActionList } from "../../platform/components/action-list.tsx";
-import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import { findViewerSeat } from "../../platform/pure/permissions.ts";
-import { maxBulkSelection } from "../actions/bulk-action.rules.ts";
-import type { StalledRow } from "../actions/desk.rules.ts";
-import { PageLinks } from "../../platform/components/page-links.tsx";
-import { describeUnreached, formatHolder, formatStallSince, stageTitle } from "./desk-row.rules.ts";
-import { deskMessages } from "./desk.messages.ts";
+import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
+import type { Objection } from "../../../../schemas/nominations/objection.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { ActionList } from "../../../platform/components/action-list.tsx";
+import { uiMessages } from "../../../platform/messages/ui.messages.ts";
+import { findViewerSeat } from "../../../platform/pure/permissions.ts";
+import { maxBulkSelection } from "../../actions/bulk-action.rules.ts";
+import type { StalledRow } from "../../actions/desk.rules.ts";
+import { PageLinks } from "../../../platform/components/page-links.tsx";
+import { describeUnreached, formatHolder, formatStallSince, stageTitle } from "../desk-row.rules.ts";
+import { deskMessages } from "../desk.messages.ts";
 import {
   labelHelpActions,
   listHelpActions,
   type HelpAction,
-} from "../../work/stalls/help.rules.ts";
-import type { DossierWait } from "../../work/stalls/stall.rules.ts";
-import { formatStallReason, stallMessages } from "../../work/stalls/stalls.messages.ts";
+} from "../../../work/stalls/help.rules.ts";
+import type { DossierWait } from "../../../work/stalls/stall.rules.ts";
+import { formatStallReason, stallMessages } from "../../../work/stalls/stalls.messages.ts";
 import type { StallGroup } from "./stall-groups.rules.ts";
-import { PhoneLink } from "../../platform/components/phone-link.tsx";
-import { StateTag } from "../../platform/components/state-tag.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { PhoneLink } from "../../../platform/components/phone-link.tsx";
+import { StateTag } from "../../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
 
 type Props = {
   readonly groups: readonly StallGroup[];

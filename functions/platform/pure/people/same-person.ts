@@ -1,5 +1,5 @@
-import type { Person } from "../../../schemas/registry/registry.ts";
-import { normalisePersonForSearch } from "../../../schemas/values/normalise-text.ts";
+import type { Person } from "../../../../schemas/registry/registry.ts";
+import { normalisePersonForSearch } from "../../../../schemas/values/normalise-text.ts";
 
 type Account = Pick<Person, "name"> & Partial<Pick<Person, "email">>;
 

@@ -1,10 +1,10 @@
-import type { MailRecord } from "../../../schemas/messaging/mail.ts";
-import type { SilentVote } from "../../../schemas/runtime/operation.ts";
-import { Notice } from "../../platform/components/notice.tsx";
-import { SilentVoteNotices } from "../../votes/turnout/silence.page.tsx";
-import { PageLinks } from "../../platform/components/page-links.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { slicePage } from "../../platform/pure/slice-page.ts";
+import type { MailRecord } from "../../../../schemas/messaging/mail.ts";
+import type { SilentVote } from "../../../../schemas/runtime/operation.ts";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { SilentVoteNotices } from "../../../votes/turnout/silence.page.tsx";
+import { PageLinks } from "../../../platform/components/page-links.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { slicePage } from "../../../platform/pure/slice-page.ts";
 import { operationMessages } from "./operation.messages.ts";
 
 export type OperationWarnings = {

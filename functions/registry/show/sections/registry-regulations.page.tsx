@@ -1,11 +1,11 @@
-import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { DataTable } from "../../platform/components/data-table.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { describeRuleChanges } from "../vote-rules/regulation.rules.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
-import { ValidityCell } from "../editing/validity-cell.page.tsx";
+import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
+import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { DataTable } from "../../../platform/components/data-table.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { describeRuleChanges } from "../../vote-rules/regulation.rules.ts";
+import { registryMessages } from "../../editing/registry.messages.ts";
+import { ValidityCell } from "../../editing/validity-cell.page.tsx";
 
 type Props = {
   readonly day: LocalDate;

@@ -1,19 +1,19 @@
-import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
-import type { Stall } from "../../../schemas/nominations/stage.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { buildDeskRows } from "../actions/desk-rows.ts";
-import type { DeskRow } from "../actions/desk.rules.ts";
-import type { WaitDeps, WaitOptions } from "../../work/stalls/load-waits.ts";
+import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import type { Stall } from "../../../../schemas/nominations/stage.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { buildDeskRows } from "../../actions/desk-rows.ts";
+import type { DeskRow } from "../../actions/desk.rules.ts";
+import type { WaitDeps, WaitOptions } from "../../../work/stalls/load-waits.ts";
 import {
   type DossierWait,
   isWithinGrace,
   stalledVisit,
   detectStall,
   findCurrentStall,
-} from "../../work/stalls/stall.rules.ts";
+} from "../../../work/stalls/stall.rules.ts";
 
 /** What the rows depend on besides their nominations. */
 type Surroundings = Required<Pick<WaitOptions, "seasons" | "sessions" | "undelivered">> &

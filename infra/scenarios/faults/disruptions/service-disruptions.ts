@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { ServiceError } from "../../local/aws-call.ts";
-import type { Host } from "../../local/host/host.ts";
-import { faultableServices, pause, type Fault, type FaultableService } from "./fault-proxies.ts";
+import { ServiceError } from "../../../local/aws-call.ts";
+import type { Host } from "../../../local/host/host.ts";
+import { faultableServices, pause, type Fault, type FaultableService } from "../fault-proxies.ts";
 import { watchAlarms } from "./naming.ts";
-import { only } from "./scenes.ts";
-import { ensure, type DisruptionContext, type DisruptionKind } from "./disruption.ts";
-import { faultTimeoutSeconds } from "./disrupted-host.ts";
+import { only } from "../scenes.ts";
+import { ensure, type DisruptionContext, type DisruptionKind } from "../disruption.ts";
+import { faultTimeoutSeconds } from "../disrupted-host.ts";
 import { bystander, requestPage } from "./user-actions.ts";
 
 /*

@@ -1,7 +1,7 @@
-import { demoUsers } from "../demo/demo-users.ts";
-import { demoNominationId } from "../demo/steps/nominate.ts";
-import { readDemoNominees } from "../demo/nominees.ts";
-import type { Host } from "../../local/host/host.ts";
+import { demoUsers } from "../../demo/demo-users.ts";
+import { demoNominationId } from "../../demo/steps/nominate.ts";
+import { readDemoNominees } from "../../demo/nominees.ts";
+import type { Host } from "../../../local/host/host.ts";
 import { signInAgain } from "./naming.ts";
 
 /** A registered person who has no part in the season. */

@@ -1,17 +1,17 @@
-import { nationalAwardCodes } from "../../../schemas/catalogue/awards.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
-import { DataTable } from "../../platform/components/data-table.tsx";
-import { StateTag } from "../../platform/components/state-tag.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { resolveVoteRule } from "../../votes/session/applicable-rule.rules.ts";
+import { nationalAwardCodes } from "../../../../schemas/catalogue/awards.ts";
+import type { LocalDate } from "../../../../schemas/primitives.ts";
+import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
+import { DataTable } from "../../../platform/components/data-table.tsx";
+import { StateTag } from "../../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
+import { resolveVoteRule } from "../../../votes/session/applicable-rule.rules.ts";
 import {
   describePassingShare,
   describeRuleSource,
-} from "../../votes/schedule/describe-rule.rules.ts";
-import { regulationMessages } from "../vote-rules/regulate.messages.ts";
-import { votingBodiesOf } from "../vote-rules/regulation.rules.ts";
+} from "../../../votes/schedule/describe-rule.rules.ts";
+import { regulationMessages } from "../../vote-rules/regulate.messages.ts";
+import { votingBodiesOf } from "../../vote-rules/regulation.rules.ts";
 
 type Props = {
   readonly day: LocalDate;

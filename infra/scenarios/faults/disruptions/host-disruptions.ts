@@ -1,14 +1,14 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { SweepDeadlinesOutput } from "../../../schemas/runtime/steps.ts";
-import { stableId } from "../demo/browser.ts";
-import { demoUsers } from "../demo/demo-users.ts";
-import { waitForEmailedLink } from "../demo/mailbox.ts";
-import { pause } from "./fault-proxies.ts";
+import { SweepDeadlinesOutput } from "../../../../schemas/runtime/steps.ts";
+import { stableId } from "../../demo/browser.ts";
+import { demoUsers } from "../../demo/demo-users.ts";
+import { waitForEmailedLink } from "../../demo/mailbox.ts";
+import { pause } from "../fault-proxies.ts";
 import { listFiredAlarms, watchAlarms } from "./naming.ts";
-import { only } from "./scenes.ts";
-import { ensure, type DisruptionKind } from "./disruption.ts";
-import { waitingPerFunction } from "./disrupted-host.ts";
+import { only } from "../scenes.ts";
+import { ensure, type DisruptionKind } from "../disruption.ts";
+import { waitingPerFunction } from "../disrupted-host.ts";
 import { requestPage } from "./user-actions.ts";
 
 /** The parent process sends the SIGKILL. `play` runs in the next process, right after its start. */

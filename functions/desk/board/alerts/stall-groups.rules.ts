@@ -1,6 +1,6 @@
-import { stallKinds } from "../../../schemas/nominations/stage.ts";
-import type { DeskRow, StalledRow } from "../actions/desk.rules.ts";
-import { seatKey } from "../../../schemas/work/obligation.ts";
+import { stallKinds } from "../../../../schemas/nominations/stage.ts";
+import type { DeskRow, StalledRow } from "../../actions/desk.rules.ts";
+import { seatKey } from "../../../../schemas/work/obligation.ts";
 
 /** Stalled nominations that share a reason and a holder, longest stalled first. */
 export type StallGroup = readonly [StalledRow, ...StalledRow[]];

@@ -1,19 +1,19 @@
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
-import { makeBackup } from "../../local/host/backup/make-backup.ts";
-import { replaceArgument, restoreBackup } from "../../local/host/backup/restore-backup.ts";
-import { writeSendingState } from "../../local/host/backup/sending-state.ts";
-import { createBrowser, pollUntil } from "../demo/browser.ts";
-import { demoReviewerFor, demoUsers } from "../demo/demo-users.ts";
-import { completeDossier, draftNomination, submitNomination } from "../demo/steps/nominate.ts";
-import { buildNominationInput, readDemoNominees } from "../demo/nominees.ts";
-import { reviewByMail } from "../demo/steps/reviews.ts";
-import { readSampleDossier } from "../demo/sample-documents.ts";
-import { draftDecision, signByMail } from "../demo/steps/sign.ts";
-import { startHost, type Host } from "../../local/host/host.ts";
+import { makeBackup } from "../../../local/host/backup/make-backup.ts";
+import { replaceArgument, restoreBackup } from "../../../local/host/backup/restore-backup.ts";
+import { writeSendingState } from "../../../local/host/backup/sending-state.ts";
+import { createBrowser, pollUntil } from "../../demo/browser.ts";
+import { demoReviewerFor, demoUsers } from "../../demo/demo-users.ts";
+import { completeDossier, draftNomination, submitNomination } from "../../demo/steps/nominate.ts";
+import { buildNominationInput, readDemoNominees } from "../../demo/nominees.ts";
+import { reviewByMail } from "../../demo/steps/reviews.ts";
+import { readSampleDossier } from "../../demo/sample-documents.ts";
+import { draftDecision, signByMail } from "../../demo/steps/sign.ts";
+import { startHost, type Host } from "../../../local/host/host.ts";
 import { findOnDesk, listFiredAlarms } from "./naming.ts";
-import { only } from "./scenes.ts";
-import { ensure, type DisruptionKind } from "./disruption.ts";
+import { only } from "../scenes.ts";
+import { ensure, type DisruptionKind } from "../disruption.ts";
 import { bystander, remindReviewer, requestPage } from "./user-actions.ts";
 
 /* Both disruptions work on a copy beside the season's folder, so the season's checks stay the same. */
