@@ -111,13 +111,11 @@ export async function hasWaitingNominations(
   }
   const stage = voteStageForBody(body);
   const clusterId = body.kind === "cluster" ? body.cluster.id : undefined;
-  const [inCluster, unassigned] = await Promise.all([
-    nominations.listByStage(id, stage, { clusterId, limit: 1 }),
-    body.kind === "cluster" ? nominations.listByStage(id, stage, { limit: 25 }) : { items: [] },
-  ]);
-  const belongsToCluster = ({ allianceId }: ListedNomination) =>
-    body.kind === "cluster" && body.cluster.members.includes(allianceId);
-  return inCluster.items.length > 0 || unassigned.items.some(belongsToCluster);
+  const queued = await nominations.listByStage(id, stage, { clusterId, limit: 1 });
+  if (queued.items.length > 0) return true;
+  if (body.kind === "council") return false;
+  const unassigned = await nominations.listByStage(id, stage, { limit: 25 });
+  return unassigned.items.some(({ allianceId }) => body.cluster.members.includes(allianceId));
 }
 
 const bodyKey = ({ id: seasonId }: Season, body: SessionBody) => ({

@@ -16,15 +16,14 @@ export async function loadRequestWork(
   { earlierAwards }: PersonLists,
 ): Promise<ListedWork[]> {
   if (!findViewerSeat(viewer, ["desk", "reviewer"])) return [];
-  const alliances = await registry.findOrganisations(organisationsOf(viewer, "reviewer"));
+  const [alliances, units] = await Promise.all([
+    registry.findOrganisations(organisationsOf(viewer, "reviewer")),
+    registry.findOrganisations(earlierAwards.items.map(({ organisationId }) => organisationId)),
+  ]);
   const provinces = findViewerSeat(viewer, ["desk"])
     ? undefined
     : alliances.map(({ province }) => province);
-  // A reviewer's units make a second batch, which may be full. The desk's join the first.
-  const [units, joins] = await Promise.all([
-    registry.findOrganisations(earlierAwards.items.map(({ organisationId }) => organisationId)),
-    registry.listUnansweredJoinRequests(provinces),
-  ]);
+  const joins = await registry.listUnansweredJoinRequests(provinces);
   const scopeOf = (unit: Organisation) => ({
     unit,
     allianceId: alliances.find(({ province }) => province === unit.province)?.id,

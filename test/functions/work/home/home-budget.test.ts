@@ -85,7 +85,8 @@ it("the administrator's role costs the desk three more requests", async () => {
 
 it("every role's home page stays within its budget, however many nominations are stored", async () => {
   const measured: unknown[][] = [];
-  for (const stored of [0, 600, 2_000]) {
+  // From 1,500 on, every list is longer than its page.
+  for (const stored of [0, 1_500, 3_000]) {
     if (stored > 0) cloneRecords(deps.databaseFile, stored);
     const counts = [];
     for (const personId of people) counts.push(await measure(personId));
