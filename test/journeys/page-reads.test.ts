@@ -11,10 +11,13 @@ import { routeOf } from "../rehearsal/coverage.ts";
 import type { Visit } from "../rehearsal/explore.ts";
 import { cloneRecords } from "../support/many-records.ts";
 import { findEveryPage, openPage } from "./find-every-page.ts";
+import { seedOtherPages, storeBounces } from "./page-reads-records.ts";
 import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 
-const storedNominations = { few: 1_000, many: 3_000 };
-const maxItems = 500;
+/** With `many`, every list is longer than its page. Objections are copied with their nominations. */
+const storedNominations = { few: 1_000, many: 6_000 };
+const nominationsPerBounce = 10;
+const limits = { requests: 12, items: 500, kilobytes: 500 };
 
 const wholeLists = [
   // A download of up to 2,000 rows.
@@ -31,30 +34,23 @@ const wholePartitions = [
 
 /** Routes for which the seeded season has no record. Seed one for a new route, if you can. */
 const withoutRecord = [
+  // Reads no table.
   "/assets/{name}",
-  "/blocs/{year}/{bloc}",
   "/chair/{link}",
   "/earlier-awards/{id}/files/{file}",
   "/facts/{link}/files/{file}",
-  "/meetings/new",
-  "/meetings/{id}",
-  "/nominations/lists/{list}",
-  "/nominations/lists/{list}/files",
-  "/nominations/lists/{list}/files/{file}",
   "/registry/regulations/{regulation}",
-  "/registry/sheet/{sheet}",
   "/review/{link}/files/{file}",
-  "/review/{link}/submissions/{id}",
   "/sessions/{id}/close",
   "/sessions/{id}/opinions/{person}/scan",
   "/sign/{link}/minutes.pdf",
-  "/submissions/{id}",
 ];
 
-/** Searches that match hundreds of records. */
+/** Searches that match hundreds of records, or none. */
 const searches = [
   "/desk?name=po+ko",
   "/registry?q=po+ko",
+  "/registry?q=khong+co+ai",
   "/registry/organisations?province=Kon+Tum&q=htx",
   "/api/v1/nominations?list=open",
 ].map((path) => ({ path, as: homeUsers.desk }));
@@ -63,7 +59,9 @@ const searches = [
  * What a page read. A list may grow until it fills its page, so only queries without a limit are
  * counted in `unbounded`, by partition. A loop over pages shows in `queries` and `items`.
  */
-type Reads = { items: number; queries: number; readonly unbounded: Map<string, number> };
+type Reads = Record<keyof typeof limits | "queries", number> & {
+  readonly unbounded: Map<string, number>;
+};
 
 const Query = z.object({
   ExpressionAttributeValues: z.record(z.string(), z.object({ S: z.string().optional() })),
@@ -85,6 +83,8 @@ const recordReads: HostOptions["wrapDatabase"] = (send, functionName) => {
     const response = await send(operation, input);
     if (!reads) return response;
     const { ScannedCount = 0, Item, Items, Responses } = Result.parse(response.body);
+    reads.requests += 1;
+    reads.kilobytes += Buffer.byteLength(JSON.stringify(response.body)) / 1024;
     reads.items +=
       Items.length + Number(Item !== undefined) + Object.values(Responses).flat().length;
     if (operation !== "Query") return response;
@@ -92,7 +92,7 @@ const recordReads: HostOptions["wrapDatabase"] = (send, functionName) => {
     const { ExpressionAttributeValues: values, Limit = Infinity } = Query.parse(input);
     const partition = Object.values(values)[0]?.S ?? "";
     if (wholePartitions.some((pattern) => pattern.test(partition))) return response;
-    if (Limit > maxItems)
+    if (Limit > limits.items)
       reads.unbounded.set(partition, (reads.unbounded.get(partition) ?? 0) + ScannedCount);
     return response;
   };
@@ -106,21 +106,34 @@ beforeAll(async () => {
   const { SweepDeadlines: _sweep, SealRecords: _seal, ...functions } = manifest;
   host = await startSeasonHost({ functions, wrapDatabase: recordReads });
   const pages = productPages(await seedBrowserSeason(host)).filter(({ act }) => !act);
-  found = await findEveryPage(host.url, [...pages, ...searches]);
+  found = await findEveryPage(host.url, [...pages, ...searches, ...(await seedOtherPages(host))]);
 }, 600_000);
 afterAll(() => host[Symbol.asyncDispose]());
 
-async function measure(visits: readonly Visit[], nominations: number): Promise<Reads[]> {
-  cloneRecords(join(host.folder, "dynamodb/tables.sqlite"), nominations);
-  const measured: Reads[] = [];
-  for (const visit of visits) {
-    reads = { items: 0, queries: 0, unbounded: new Map() };
-    measured.push(reads);
-    await openPage(host.url, visit);
-  }
+async function measureVisit(visit: Visit): Promise<Reads> {
+  const measured = { requests: 0, items: 0, kilobytes: 0, queries: 0, unbounded: new Map() };
+  reads = measured;
+  await openPage(host.url, visit);
   reads = undefined;
   return measured;
 }
+
+async function measure(visits: readonly Visit[], nominations: number): Promise<Reads[]> {
+  cloneRecords(join(host.folder, "dynamodb/tables.sqlite"), nominations);
+  await storeBounces(host, nominations / nominationsPerBounce);
+  const measured: Reads[] = [];
+  for (const visit of visits) {
+    const first = await measureVisit(visit);
+    // The limits are for a warm function, whose recent reads may have just expired.
+    measured.push(describeExcess(first).length > 0 ? await measureVisit(visit) : first);
+  }
+  return measured;
+}
+
+const describeExcess = (measured: Reads): string[] =>
+  (["requests", "items", "kilobytes"] as const)
+    .filter((figure) => measured[figure] > limits[figure])
+    .map((figure) => `${Math.ceil(measured[figure])} ${figure}`);
 
 function describeGrowth(few: Reads, many: Reads): string[] {
   const grown = [...many.unbounded].filter(
@@ -130,22 +143,21 @@ function describeGrowth(few: Reads, many: Reads): string[] {
     ...grown.map(([key, items]) => `${key}: ${few.unbounded.get(key)} items, then ${items}`),
     // A read that a warm function keeps for a minute may have expired in between.
     ...(many.queries > few.queries + 1 ? [`${few.queries} queries, then ${many.queries}`] : []),
-    ...(many.items > maxItems ? [`${many.items} items`] : []),
   ];
 }
 
 it("measures every GET route of the manifest", () => {
-  expect(found.unreached.filter((path) => !withoutRecord.includes(path))).toEqual([]);
+  expect(found.unreached.toSorted()).toEqual(withoutRecord);
 });
 
-it("no page reads more as more is stored", async () => {
+it("no page exceeds its limits, or reads more as more is stored", async () => {
   const routeKeyOf = ({ path }: Visit) =>
     routeOf("GET", new URL(path, host.url).pathname)?.routeKey ?? path;
   const visits = found.visits.filter((visit) => !wholeLists.includes(routeKeyOf(visit)));
   const few = await measure(visits, storedNominations.few);
   const many = await measure(visits, storedNominations.many);
   const faults = visits.flatMap((visit, index) =>
-    describeGrowth(few[index]!, many[index]!).map(
+    [...describeExcess(many[index]!), ...describeGrowth(few[index]!, many[index]!)].map(
       (fault) => `${visit.path} (${visit.as ?? "anyone"}): ${fault}`,
     ),
   );
