@@ -199,7 +199,7 @@ it("pages make the same number of database requests regardless of data volume", 
 
 it.each([
   ["a ballot", 5],
-  ["the last part of a report", 4],
+  ["the last part of a report", 3],
 ])("%s makes %i table requests in a warm function", async (name, count) => {
   const load = () => withRequestCache(pageRequests(deps)[name]!);
   await load();
