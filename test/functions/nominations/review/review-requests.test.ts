@@ -1,10 +1,12 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { listFilesIfAny } from "../../../../functions/nominations/dossier/change-draft.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { createStallRecorder } from "../../../../functions/work/stalls/scan-stalls.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import type { EventKind } from "../../../../schemas/nominations/event.ts";
 import { aDraft, anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -115,4 +117,16 @@ it("a warm function finds a province's alliance by its key, and notices when it 
   const organisations = [{ ...alliance!, until: "2022-10-09" }];
   await deps.importRegistryFile(RegistryFile.parse({ organisations }));
   expect(await find("2022-10-10")).toBeUndefined();
+});
+
+it("the sweep reads no history that cannot show a stall, although its nomination has changed", async () => {
+  const before = await deps.nominate(7);
+  const after = { ...before, updatedAt: addSeconds(before.updatedAt, 1) };
+  deps.setNow(after.updatedAt);
+  const nomination = await deps.nominations.save({ before, after, events: [] });
+  const listEvents = vi.fn(deps.nominations.listEvents);
+  const nominations = { ...deps.nominations, listEvents };
+  const recordStalls = await createStallRecorder({ ...deps, nominations }, []);
+  await recordStalls([{ nomination, stage: await deps.stage(7), adrift: false }]);
+  expect(listEvents).not.toHaveBeenCalled();
 });
