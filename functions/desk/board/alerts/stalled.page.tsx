@@ -10,7 +10,12 @@ import { findViewerSeat } from "../../../platform/pure/permissions.ts";
 import { maxBulkSelection } from "../../actions/bulk-action.rules.ts";
 import type { StalledRow } from "../../actions/desk.rules.ts";
 import { PageLinks } from "../../../platform/components/page-links.tsx";
-import { describeUnreached, formatHolder, formatStallSince, stageTitle } from "../desk-row.rules.ts";
+import {
+  describeUnreached,
+  formatHolder,
+  formatStallSince,
+  stageTitle,
+} from "../desk-row.rules.ts";
 import { deskMessages } from "../desk.messages.ts";
 import {
   labelHelpActions,
