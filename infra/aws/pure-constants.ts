@@ -1,4 +1,7 @@
-import type { Plugin } from "rolldown";
+import type { Plugin, SourceDescription } from "rolldown";
+
+/** By file. The functions share most files, and parsing each once shortens the build. */
+const transformed = new Map<string, { source: string; result: SourceDescription }>();
 
 /**
  * Lets tree shaking drop a top-level constant that nothing reads, such as a zod schema. A bundler
@@ -12,6 +15,8 @@ export async function createPureConstantsPlugin(): Promise<Plugin> {
     transform: {
       filter: { id: { include: /\.tsx?$/, exclude: /node_modules/ } },
       handler(source, id) {
+        const earlier = transformed.get(id);
+        if (earlier?.source === source) return earlier.result;
         const code = new RolldownMagicString(source);
         const { body } = this.parse(source, { lang: id.endsWith("x") ? "tsx" : "ts" });
         for (const statement of body) {
@@ -24,7 +29,10 @@ export async function createPureConstantsPlugin(): Promise<Plugin> {
             code.appendRight(init.end, "))()");
           }
         }
-        return { code };
+        const map = code.generateMap({ source: id, hires: "boundary" }).toString();
+        const result = { code: code.toString(), map };
+        transformed.set(id, { source, result });
+        return result;
       },
     },
   };
