@@ -5,7 +5,7 @@ import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 import { comparePersonNames, compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder, UnitNamePart } from "../../ports/registry/registry.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { type ListedRole, matchesRoleFilter, type RoleFilter } from "./role-filter.rules.ts";
 
 type LoadedRoles = {
@@ -23,9 +23,8 @@ export const loadRoles = async (
   registry: Deps["registry"],
   filter: RoleFilter,
   day: LocalDate,
-  where: UnitNamePart = "end",
 ): Promise<LoadedRoles> => {
-  const { role, search } = filter;
+  const { role, search, where } = filter;
   const searchesOfficers = (role === "" || role === "officer") && search.trim() !== "";
   const [officeHolders, officers, alliances, national] = await Promise.all([
     role === "officer" ? [] : registry.listNonOfficerHolders(day),

@@ -9,8 +9,9 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { Pager } from "./pager.page.tsx";
 import type { ListPage } from "./paging.rules.ts";
-import type { ListedRole, RoleFilter } from "./role-filter.rules.ts";
+import { type ListedRole, type RoleFilter, toFilterParameters } from "./role-filter.rules.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
+import { subjectMessages } from "../show/subjects.messages.ts";
 
 export type RolesProps = {
   readonly roles: ListPage<ListedRole>;
@@ -85,8 +86,23 @@ export const RolesTable = ({ roles, hasMoreRoles, filter }: RolesProps) => {
         }))}
         empty={hasMoreRoles ? messages.more : needsSearchTerm ? messages.searchHint : messages.none}
       />
-      <Pager page={roles} parameters={{ q: filter.search, role: filter.role }} />
+      <Pager page={roles} parameters={toFilterParameters(filter)} />
     </>
+  );
+};
+
+/** Officers are found by the end of their unit's name, unless this link is followed. */
+export const WiderSearchLink = ({ filter }: Pick<RolesProps, "filter">) => {
+  const { language } = usePageContext();
+  const { search, role, where } = filter;
+  if (search === "" || where === "anywhere" || (role !== "" && role !== "officer")) return null;
+  const query = new URLSearchParams(toFilterParameters({ ...filter, where: "anywhere" }));
+  return (
+    <p>
+      <a href={`${routes.registrySubject("roles")}?${query.toString()}`}>
+        {subjectMessages[language].search.anywhere}
+      </a>
+    </p>
   );
 };
 

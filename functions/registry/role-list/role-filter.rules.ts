@@ -15,13 +15,26 @@ export type ListedRole = {
 };
 
 /** Filter for the list of roles. An empty string matches everything. */
-export type RoleFilter = { readonly search: string; readonly role: RoleName | "" };
+export type RoleFilter = {
+  readonly search: string;
+  readonly role: RoleName | "";
+  /** Where in a unit's name to look for the words. `anywhere` costs one request per province. */
+  readonly where: "end" | "anywhere";
+};
 
 /** Reads the role filter from a query string, ignoring an unknown role. */
 export const readRoleFilter = (query: URLSearchParams): RoleFilter => {
   const { data: role } = RoleName.safeParse(query.get("role"));
-  return { search: (query.get("q") ?? "").trim().slice(0, 80), role: role ?? "" };
+  return {
+    search: (query.get("q") ?? "").trim().slice(0, 80),
+    role: role ?? "",
+    where: query.has("anywhere") ? "anywhere" : "end",
+  };
 };
+
+export function toFilterParameters({ search, role, where }: RoleFilter): Record<string, string> {
+  return { q: search, role, ...(where === "anywhere" && { anywhere: "yes" }) };
+}
 
 /**
  * Returns whether a listed role matches a filter, by organisation, holder, email address or the

@@ -5,7 +5,12 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { TextField } from "../../platform/components/forms/field.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { RoleFilterForm, type RolesProps, RolesTable } from "../role-list/registry-roles.page.tsx";
+import {
+  RoleFilterForm,
+  type RolesProps,
+  RolesTable,
+  WiderSearchLink,
+} from "../role-list/registry-roles.page.tsx";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { SubjectLayout } from "./subject-layout.page.tsx";
 import { subjectMessages } from "./subjects.messages.ts";
@@ -47,7 +52,11 @@ export const RegistrySearchPage = (props: Props) => {
         <h2 id="roles">{messages.titles.roles}</h2>
         <RolesTable {...props} />
       </section>
-      {unitSearch && <FoundUnits search={filter.search} {...unitSearch} />}
+      {unitSearch ? (
+        <FoundUnits search={filter.search} {...unitSearch} />
+      ) : (
+        <WiderSearchLink filter={filter} />
+      )}
     </SubjectLayout>
   );
 };

@@ -43,9 +43,9 @@ const showSearchResults = async (
   day: LocalDate,
 ): Promise<Reply> => {
   const filter = readRoleFilter(query);
-  const where = query.has("anywhere") ? "anywhere" : "end";
+  const { where } = filter;
   const [{ roles, hasMoreRoles, alliances }, found] = await Promise.all([
-    loadRoles(registry, filter, day, where),
+    loadRoles(registry, filter, day),
     filter.role === "" ? registry.searchAllUnits(filter.search, where) : undefined,
   ]);
   return htmlReply(pageContext, RegistrySearchPage, {

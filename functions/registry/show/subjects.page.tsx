@@ -20,7 +20,12 @@ import { AuthoritySummary, ProposalsTable } from "./sections/registry-authority.
 import { CampaignsTable, SeasonsTable } from "./sections/registry-calendar.page.tsx";
 import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
 import { RegulationsTable } from "./sections/registry-regulations.page.tsx";
-import { RoleFilterForm, RolesTable, type RolesProps } from "../role-list/registry-roles.page.tsx";
+import {
+  RoleFilterForm,
+  RolesTable,
+  WiderSearchLink,
+  type RolesProps,
+} from "../role-list/registry-roles.page.tsx";
 import type { ClustersView, PendingProposal } from "./registry-view.rules.ts";
 import { registryMessages } from "../editing/registry.messages.ts";
 import { RulesInForce } from "./sections/rules-in-force.page.tsx";
@@ -59,6 +64,7 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
       )}
       <RoleFilterForm {...props} />
       <RolesTable {...props} />
+      <WiderSearchLink filter={props.filter} />
     </SubjectLayout>
   );
 };

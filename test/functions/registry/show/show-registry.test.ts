@@ -120,6 +120,31 @@ describe("the registry's pages", () => {
     expect(await textsOf("/registry?q=dan len", "a[href*=anywhere]")).toHaveLength(1);
   });
 
+  it("lead from the list of roles to officers whose unit has the words anywhere, on every page", async () => {
+    const unit = {
+      ...sampleRegistry.organisations.find(({ kind }) => kind === "cooperative"),
+      id: "dan-len",
+      name: "HTX đan len Quý Anh",
+    };
+    const people = Array.from({ length: 11 }, (_, index) => ({
+      id: `knitter-${index}`,
+      name: `Lê Thị Số ${index}`,
+      email: `knitter${index}@coop.example`,
+    }));
+    const roles = people.map(({ id }) => ({
+      personId: id,
+      organisationId: unit.id,
+      role: "officer",
+      from: "2020-01-01",
+    }));
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit], people, roles }));
+    const follow = async (url: string, selector: string) =>
+      (await open(url)).querySelector(selector)?.getAttribute("href") ?? "no such link";
+    const wider = await follow("/registry/roles?q=dan len&role=officer", "a[href*=anywhere]");
+    expect(await textsOf(wider, "tbody tr")).toHaveLength(10);
+    expect(await textsOf(await follow(wider, "a[rel=next]"), "tbody tr")).toHaveLength(1);
+  });
+
   it("page through all role holders, keeping the filter", async () => {
     const first = await open("/registry/roles?q=example");
     const next = first.querySelector("a[rel=next]")?.getAttribute("href") ?? "";
