@@ -26,6 +26,22 @@ export const decodeCursor = (
   return isValid ? key : undefined;
 };
 
+/** The inclusive bounds of a query's sort key. */
+export type KeyRange = { readonly from: string; readonly to: string };
+
+/** Sorts after any character in a key. */
+const maxCharacter = "\u{10FFFF}";
+
+export const toKeyRange = (prefix: string, throughPrefix = prefix): KeyRange => ({
+  from: prefix,
+  to: `${throughPrefix}${maxCharacter}`,
+});
+
+/** DynamoDB orders strings by their UTF-8 bytes. */
+export const isInRange = (key: string, { from, to }: KeyRange): boolean =>
+  Buffer.compare(Buffer.from(from), Buffer.from(key)) <= 0 &&
+  Buffer.compare(Buffer.from(key), Buffer.from(to)) <= 0;
+
 export const getCursorAttribute = (cursor: string, name: string): string | undefined =>
   parseCursor(cursor)?.[name];
 
@@ -42,4 +58,7 @@ const parseCursor = (cursor: string): KeyAttributes | undefined => {
 };
 
 const isKeyPart = (value: unknown): value is string =>
-  typeof value === "string" && value !== "" && Buffer.byteLength(value) <= maxKeyBytes;
+  typeof value === "string" &&
+  value !== "" &&
+  value.isWellFormed() &&
+  Buffer.byteLength(value) <= maxKeyBytes;

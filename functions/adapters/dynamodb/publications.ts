@@ -5,7 +5,6 @@ import type { NominationStore } from "../../ports/nominations/nominations.ts";
 import { objectionsQuery } from "./desk/desk-alerts.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
-import { getCursorAttribute } from "./list-cursor.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
@@ -19,17 +18,14 @@ export const createPublicationMethods = (
   listObjections: (id) =>
     table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
   listOpenObjections: () => table.queryAll(Objection, objectionsQuery),
-  listPublished: (at, cursor) => {
-    // The range moves with the clock, and DynamoDB rejects a start key outside it.
-    const after = getCursorAttribute(cursor ?? "", "SK") ?? "";
-    return table.query(PublishedNomination, {
+  listPublished: (at, cursor) =>
+    table.query(PublishedNomination, {
       partition: keys.published("", "").PK,
       prefix: at,
       throughPrefix: "9",
       limit: publishedPageSize,
-      cursor: after >= at && after < "9" ? cursor : undefined,
-    });
-  },
+      cursor,
+    }),
 });
 
 /**

@@ -17,7 +17,7 @@ import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { callAws } from "../aws-errors.ts";
 import { retryTransaction } from "./ballots/ballot-transaction.ts";
 import { type ItemKey, isRegistryKey } from "./keys.ts";
-import { decodeCursor, encodeCursor } from "./list-cursor.ts";
+import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
 import { createBatchReader } from "./batch-reader.ts";
 import { createBatchWriter } from "./batch-writer.ts";
 import {
@@ -72,9 +72,6 @@ export const parseRow = <Schema extends z.ZodType>(
 
 const tableKeyNames = [workTable.partitionKey, workTable.sortKey];
 
-/** Sorts after any character in a key. */
-const maxCharacter = "\u{10FFFF}";
-
 const getKeySchema = (index: IndexName | undefined) =>
   workTable.indexes.find(({ name }) => name === index) ?? workTable;
 
@@ -100,15 +97,13 @@ export const dynamoWorkTable = (TableName: string) => {
       hasAttribute,
       inForceOn,
     } = request;
+    const range = prefix === undefined ? undefined : toKeyRange(prefix, throughPrefix);
     // DynamoDB rejects a range that starts after its end; such a range holds nothing.
-    if (
-      prefix !== undefined &&
-      throughPrefix !== undefined &&
-      prefix > `${throughPrefix}${maxCharacter}`
-    )
-      return Promise.resolve({ $metadata: {} });
+    if (range && !isInRange(range.from, range)) return Promise.resolve({ $metadata: {} });
     const { partitionKey, sortKey } = getKeySchema(index);
     const start = decodeCursor(cursor, { [partitionKey]: partition }, [sortKey, ...tableKeyNames]);
+    // It also rejects a start key outside the range, so such a cursor restarts the list.
+    const canResume = !range || isInRange(start?.[sortKey] ?? "", range);
     const input = {
       TableName,
       IndexName: index,
@@ -129,10 +124,7 @@ export const dynamoWorkTable = (TableName: string) => {
       },
       ExpressionAttributeValues: {
         ":p": partition,
-        ...(prefix !== undefined && {
-          ":s": prefix,
-          ":t": `${throughPrefix ?? prefix}${maxCharacter}`,
-        }),
+        ...(range && { ":s": range.from, ":t": range.to }),
         ...(nameContains !== undefined && { ":n": nameContains }),
         ...(inForceOn !== undefined && { ":d": inForceOn }),
       },
@@ -147,7 +139,7 @@ export const dynamoWorkTable = (TableName: string) => {
         ].join(" AND ") || undefined,
       ScanIndexForward: newestFirst !== true,
       Limit: limit,
-      ExclusiveStartKey: start,
+      ExclusiveStartKey: canResume ? start : undefined,
     };
     return callAws(cachedQuery(JSON.stringify(input), () => client.send(new QueryCommand(input))));
   };

@@ -2,7 +2,6 @@ import * as z from "zod";
 import { Objection } from "../../../../schemas/nominations/objection.ts";
 import type { Page } from "../../../ports/paging.ts";
 import { indexPartitions } from "../index-partitions.ts";
-import { getCursorAttribute } from "../list-cursor.ts";
 import { parseRow, type WorkTable } from "../work-table.ts";
 
 /*
@@ -42,9 +41,7 @@ export async function listObjectionPage(
   cursor?: string,
 ): Promise<Page<Objection>> {
   const query = { ...objectionsQuery, limit: objectionsPerPage };
-  // DynamoDB rejects a start key outside the range.
-  if (getCursorAttribute(cursor ?? "", "holderSK")?.startsWith(query.prefix))
-    return table.query(Objection, { ...query, cursor });
+  if (cursor !== undefined) return table.query(Objection, { ...query, cursor });
   const { items, next, hasAllNotices } = await queryNoticesAndObjections(table);
   if (!hasAllNotices) return table.query(Objection, query);
   return { items: selectKind(items, Objection, "OBJECTION#"), ...(next !== undefined && { next }) };

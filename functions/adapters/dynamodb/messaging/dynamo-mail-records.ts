@@ -8,7 +8,6 @@ import { buildMailItem } from "./mail-outbox.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
-import { getCursorAttribute } from "../list-cursor.ts";
 import { undeliveredQuery } from "../desk/desk-alerts.ts";
 
 const UndeliveredRow = MailRecord.pick({
@@ -111,13 +110,11 @@ const groupBySubject = (mails: readonly z.infer<typeof UndeliveredRow>[]): Undel
   Map.groupBy(mails, ({ about }) => about[0] ?? "");
 
 function listFailed(table: WorkTable, cursor?: string) {
-  // DynamoDB rejects a start key outside the range.
-  const isInRange = /^\d/u.test(getCursorAttribute(cursor ?? "", "holderSK") ?? "");
   return table.query(UndeliveredRow, {
     ...undeliveredQuery,
     projection: undeliveredFields,
     limit: undeliveredPerPage,
-    cursor: isInRange ? cursor : undefined,
+    cursor,
   });
 }
 

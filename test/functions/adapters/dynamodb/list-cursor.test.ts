@@ -27,6 +27,7 @@ it.each([
   ["carrying an extra attribute", encodeCursor({ ...key, more: "x" })],
   ["carrying a non-string value", encodeCursor({ ...key, dueSK: 1 })],
   ["carrying an empty value", encodeCursor({ ...key, dueSK: "" })],
+  ["carrying half a surrogate pair", encodeCursor({ ...key, dueSK: "2022\uD800" })],
   ["longer than a key can be", encodeCursor({ ...key, dueSK: "x".repeat(1025) })],
   ["carrying an Object.prototype name", encodeCursor({ ...key, __proto__: null, toString: "x" })],
 ])("restarts from the first page when the cursor is %s", (_what, cursor) => {

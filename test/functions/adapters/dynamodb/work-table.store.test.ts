@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { encodeCursor } from "../../../../functions/adapters/dynamodb/list-cursor.ts";
 import * as z from "zod";
 import {
   dynamoWorkTable,
@@ -139,6 +140,18 @@ describe("the work table", () => {
       } while (cursor !== undefined);
       expect(listed).toEqual(newestFirst ? matching.toReversed() : matching);
     }
+  });
+
+  it.each([
+    ["before", "a", true],
+    ["after", "c", false],
+    ["just after", "b#\u{10FFFF}z", false],
+  ])("restarts a list whose cursor lies %s its range", async (_where, SK, newestFirst) => {
+    const PK = `ranged-${SK}`;
+    await table.write([{ put: { PK, SK: "b#1", says: "listed", version: 1 } }]);
+    const cursor = encodeCursor({ PK, SK });
+    const page = await table.query(TestItem, { partition: PK, prefix: "b#", newestFirst, cursor });
+    expect(page.items).toEqual([{ says: "listed", version: 1 }]);
   });
 
   it("finds nothing under a key or in a range that DynamoDB would reject", async () => {
