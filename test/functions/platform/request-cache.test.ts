@@ -4,6 +4,7 @@ import {
   withRequestCache,
   invalidateRequestCache,
   createCachedReader,
+  once,
 } from "../../../functions/platform/request-cache.ts";
 
 it("caches reads within a request until a write, and does not cache large results", async () => {
@@ -68,4 +69,15 @@ it("shares recent reads between requests for a minute, and never with a plain re
   stored = "written by this instance";
   invalidateRequestCache();
   expect(await readRecent()).toBe(stored);
+});
+
+it("creates a memoised value once for each environment", () => {
+  let created = 0;
+  const get = once(() => (created += 1));
+  const { env } = process;
+  const first = [get(), get()];
+  process.env = { ...env };
+  const other = [get(), get()];
+  process.env = env;
+  expect([first, other, get()]).toEqual([[1, 1], [2, 2], 1]);
 });
