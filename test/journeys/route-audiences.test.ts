@@ -1,4 +1,5 @@
 // @module-tag full
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -63,7 +64,9 @@ const send = async ({ method, pattern }: (typeof calls)[number], cookie: string)
 };
 
 const readLog = async () => {
-  const lines = await readFile(join(host.folder, "logs/functions.jsonl"), "utf8");
+  const path = join(host.folder, "logs/functions.jsonl");
+  // The file appears with the first flush, which can come after the host is ready.
+  const lines = existsSync(path) ? await readFile(path, "utf8") : "";
   return lines.split("\n").slice(0, -1);
 };
 
