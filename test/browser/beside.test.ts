@@ -2,7 +2,7 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findFramedFaults, findPageFaults } from "./find-page-faults.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
 
@@ -58,6 +58,26 @@ it("shows a nominee's dossier beside the ballot without script, and keeps the ch
   await nominee.locator("a[target=dossier]").click();
   await page.frameLocator("iframe[name=dossier]").getByRole("heading", { name }).waitFor();
   expect(await page.locator("input:checked").getAttribute("value")).toBe("disagree");
+});
+
+it.each([
+  { link: "ballot", scope: (page: Page) => page.frameLocator("iframe[name=dossier]") },
+  { link: "review", scope: (page: Page) => page },
+] as const)("keeps the $link accessible with its documents in frames", async ({ link, scope }) => {
+  await using visit = await openBrowserPage(browser, url, { viewport: wide });
+  const { page } = visit;
+  await page.goto(links[link]);
+  if (link === "ballot") {
+    // The other nominee typed its report.
+    const nominee = page.getByRole("region", { name: "Liên minh HTX tỉnh Đắk Lắk" });
+    await nominee.locator("a[target=dossier]").click();
+    await scope(page).getByRole("heading", { name: "Liên minh HTX tỉnh Đắk Lắk" }).waitFor();
+  }
+  const fold = wordFold(scope(page));
+  await fold.locator("summary").click();
+  await fold.frameLocator("iframe").locator("main .as-typed").waitFor();
+  await Promise.all(page.frames().map((frame) => frame.waitForLoadState()));
+  expect(await findFramedFaults(page)).toEqual([]);
 });
 
 it.each([

@@ -41,7 +41,7 @@ export async function findPageFaults(
   const runAxe = async (colorScheme: "light" | "dark") => {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     const found = await call(
-      colorScheme === "dark" ? "axeFaults('color-contrast')" : "axeFaults()",
+      colorScheme === "dark" ? "axeFaults({ runOnly: ['color-contrast'] })" : "axeFaults()",
     );
     const width = page.viewportSize()?.width ?? 0;
     faults.push(...found.map((fault) => `${width} px, ${colorScheme}: ${fault}`));
@@ -59,4 +59,14 @@ export async function findPageFaults(
 
   if (faults.length === 0) for (const kind of markup) checkedMarkup.add(kind);
   return faults;
+}
+
+/**
+ * Runs axe on a page together with the documents in its frames, which the caller has waited for.
+ * A screen reader presents them as one page, so their landmarks must differ too.
+ */
+export async function findFramedFaults(page: Page): Promise<readonly string[]> {
+  for (const frame of page.frames()) await frame.evaluate(axe + checksScript);
+  // With a ping, axe would skip a frame that takes over half a second to answer.
+  return Strings.parse(await page.evaluate("axeFaults({ iframes: true, pingWaitTime: 0 })"));
 }

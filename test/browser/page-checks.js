@@ -87,12 +87,14 @@ globalThis.markupKinds = () => {
   return [...new Set(kinds.values())];
 };
 
-/** Runs axe. `ruleId` limits it to one rule, such as colour contrast for the dark theme. */
-globalThis.axeFaults = async (ruleId) => {
+/** Runs axe with its own `options`, such as `runOnly`. */
+globalThis.axeFaults = async (options) => {
   const { violations } = await globalThis.axe.run({
+    // A frame may still be loading, which would make the result vary. See `findFramedFaults`.
+    iframes: false,
     // Otherwise axe also describes every element that passes.
     resultTypes: ["violations"],
-    ...(ruleId !== undefined && { runOnly: [ruleId] }),
+    ...options,
   });
   return violations.map(
     ({ id, nodes }) =>

@@ -4,6 +4,7 @@ import { assetPaths } from "../assets/paths.ts";
 import { navigationItemsFor } from "../site/navigation.rules.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
 import { CsrfField } from "./forms/field.tsx";
+import { HeadBasics } from "./head-basics.tsx";
 import { HelpLine } from "./help-line.tsx";
 import { Icon } from "./state-tag.tsx";
 import { formMessages } from "../forms/form.messages.ts";
@@ -26,12 +27,8 @@ export const Layout = ({ title, width = "reading", script, refresh, children }: 
   return (
     <html lang={language}>
       <head>
-        <meta charset="utf-8" />
-        <meta name="viewport" content="width=device-width, initial-scale=1" />
-        <meta name="color-scheme" content="light dark" />
-        <meta name="robots" content="noindex" />
+        <HeadBasics title={`${title} – ${uiMessages[language].product}`} />
         {refresh && <meta http-equiv="refresh" content={`${refresh.seconds}; url=${refresh.to}`} />}
-        <title>{`${title} – ${uiMessages[language].product}`}</title>
         <link
           rel="preload"
           href={assetPaths.regularVietnamese}
@@ -39,7 +36,6 @@ export const Layout = ({ title, width = "reading", script, refresh, children }: 
           type="font/woff2"
           crossorigin=""
         />
-        <link rel="stylesheet" href={assetPaths.stylesheet} />
         <link rel="icon" href={assetPaths.icon} type="image/svg+xml" />
         {script && <script src={assetPaths[script]} defer></script>}
         {postedForm && <script src={assetPaths.back} defer></script>}

@@ -1,5 +1,5 @@
 import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
-import { assetPaths } from "../../assets/paths.ts";
+import { HeadBasics } from "../head-basics.tsx";
 
 type Props = { readonly file: Pick<AcceptedFile, "name" | "turned">; readonly url: string };
 
@@ -7,14 +7,10 @@ type Props = { readonly file: Pick<AcceptedFile, "name" | "turned">; readonly ur
 export const TurnedPhotoPage = ({ file: { name, turned }, url }: Props) => (
   <html lang="vi">
     <head>
-      <meta charset="utf-8" />
-      <meta name="viewport" content="width=device-width, initial-scale=1" />
-      <meta name="color-scheme" content="light dark" />
-      <title>{name}</title>
-      <link rel="stylesheet" href={assetPaths.stylesheet} />
+      <HeadBasics title={name} />
     </head>
     <body>
-      <main class="photo">
+      <main class="photo" aria-label={name}>
         <h1>
           <a href={url}>{name}</a>
         </h1>

@@ -1,6 +1,7 @@
 import type { Child } from "hono/jsx";
 import { assetPaths } from "../../assets/paths.ts";
 import { viewerMessages } from "../../messages/viewer.messages.ts";
+import { HeadBasics } from "../head-basics.tsx";
 import { usePageContext } from "../use-page-context.ts";
 
 type BesideProps = {
@@ -54,23 +55,23 @@ type FramedLayoutProps = {
   readonly children?: Child;
 };
 
-/** The HTML document around a framed page: no header or footer, and links open a new tab. */
+/**
+ * The HTML document around a framed page: no header or footer, and links open a new tab. The label
+ * tells its `main` from that of the page around it.
+ */
 export const FramedLayout = ({ title, children }: FramedLayoutProps) => {
   const { language } = usePageContext();
   return (
     <html lang={language}>
       <head>
-        <meta charset="utf-8" />
-        <meta name="viewport" content="width=device-width, initial-scale=1" />
-        <meta name="color-scheme" content="light dark" />
-        <meta name="robots" content="noindex" />
-        <title>{title}</title>
+        <HeadBasics title={title} />
         <base target="_blank" />
-        <link rel="stylesheet" href={assetPaths.stylesheet} />
         <script src={assetPaths.viewer} defer></script>
       </head>
       <body>
-        <main class="framed">{children}</main>
+        <main class="framed" aria-label={title}>
+          {children}
+        </main>
       </body>
     </html>
   );
