@@ -14,7 +14,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { type Reply } from "../../platform/reply.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { UnitNamePart } from "../../ports/registry/registry.ts";
+import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
 import { lateAdmissionMail } from "../pledge.mails.ts";
 import { lateAdmissionMessages } from "./late.messages.ts";
 import { LateAdmissionPage, lateAdmissionForm } from "./late.page.tsx";

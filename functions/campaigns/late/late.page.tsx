@@ -1,3 +1,4 @@
+import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
@@ -35,7 +36,7 @@ export const lateAdmissionForm = (language: Language, found: readonly Organisati
 type Props = {
   readonly year: CampaignYear;
   readonly search: string;
-  readonly where: "end" | "anywhere";
+  readonly where: UnitNamePart;
   readonly found: readonly Organisation[];
   /** True if the search has further matches that were not loaded. */
   readonly more: boolean;

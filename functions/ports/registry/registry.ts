@@ -1,3 +1,4 @@
+import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { RegistryFile } from "../../../schemas/registry/registry-file.ts";
@@ -41,12 +42,6 @@ type RegistryEditContext = Omit<NewSeatEvent, "at"> & {
    */
   readonly answeredRequest?: Organisation;
 };
-
-/**
- * Where a search looks in a unit's name. Only the end is indexed: `anywhere` costs one query per
- * province, so a page uses it only when the user asks.
- */
-export type UnitNamePart = "end" | "anywhere";
 
 /**
  * Stores master data: organisations, people, seats, clusters and seasons. Methods that take a `day`

@@ -1,3 +1,4 @@
+import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
 import type { SigningCapacity } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import { RoleName } from "../../../schemas/registry/registry.ts";
 import { matchesSearch, normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
@@ -18,8 +19,7 @@ export type ListedRole = {
 export type RoleFilter = {
   readonly search: string;
   readonly role: RoleName | "";
-  /** Where in a unit's name to look for the words. `anywhere` costs one request per province. */
-  readonly where: "end" | "anywhere";
+  readonly where: UnitNamePart;
 };
 
 /** Reads the role filter from a query string, ignoring an unknown role. */

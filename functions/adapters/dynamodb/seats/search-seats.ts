@@ -6,7 +6,7 @@ import {
 } from "../../../../schemas/values/normalise-text.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Page } from "../../../ports/paging.ts";
-import type { UnitNamePart } from "../../../ports/registry/registry.ts";
+import type { UnitNamePart } from "../../../../schemas/registry/unit-search.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import {
