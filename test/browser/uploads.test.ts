@@ -65,7 +65,7 @@ it("explains why a file was rejected and offers the upload field again", async (
   expect(await page.locator("#tax-confirmation-file").count()).toBe(1);
 });
 
-it("uploads several pages in name order, even after the presigned form expired", async () => {
+it("uploads several pages in name order, even after the presigned form expired, and turns one", async () => {
   await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
   await page.goto(files);
@@ -85,12 +85,7 @@ it("uploads several pages in name order, even after the presigned form expired",
   const names = await page.locator("#tax-confirmation .file-what > a").allTextContents();
   expect(names.slice(1)).toEqual(["trang-9.png", "trang-10.png"]);
   expect(await page.locator("#tax-confirmation img").count()).toBe(3);
-});
 
-it("turns a photo in its thumbnail and where it is opened", async () => {
-  await using visit = await openBrowserPage(browser, stage.url, { as });
-  const { page } = visit;
-  await page.goto(files);
   const row = page.locator("#tax-confirmation .file", { hasText: "trang-9.png" });
   await row.getByRole("button", { name: "Xoay" }).click();
   await row.locator("img.turned-90").waitFor();
