@@ -52,6 +52,12 @@ export function withRecentReads<Result>(
   return cacheScopes.run({ seen: shared.key, who: shared.key }, read);
 }
 
+/** Whether the current code runs inside `withRecentReads`. */
+export function isReadingRecent(): boolean {
+  const scope = cacheScopes.getStore();
+  return scope !== undefined && scope.seen === recent().key;
+}
+
 /**
  * Limits cached rows per reader, because a sweep reads without bound and a list may cover the whole
  * country.

@@ -167,7 +167,7 @@ module.exports = {
       [
         ...sharedPure,
         "^functions/(ports|adapters)/",
-        "^functions/platform/(inject|once|request-cache|setting|report-failure|retry-on-conflict|mails/.*)\\.ts$",
+        "^functions/platform/(inject|read-hints|request-cache|setting|report-failure|retry-on-conflict|mails/.*)\\.ts$",
         "node_modules/",
         nodeBuiltins,
       ],

@@ -12,13 +12,14 @@ import type * as z from "zod";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import { workTable, type IndexName } from "../../../schemas/runtime/tables.ts";
 import type { Page } from "../../ports/paging.ts";
+import { noteItemRead } from "../../platform/read-hints.ts";
 import { invalidateRequestCache, createCachedReader } from "../../platform/request-cache.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { callAws } from "../aws-errors.ts";
 import { retryTransaction } from "./ballots/ballot-transaction.ts";
 import { type ItemKey, isRegistryKey } from "./keys.ts";
 import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
-import { createBatchReader } from "./batch-reader.ts";
+import { createBatchReader, type ReadItem } from "./batch-reader.ts";
 import { createBatchWriter } from "./batch-writer.ts";
 import {
   toTransactItem,
@@ -80,7 +81,12 @@ export const dynamoWorkTable = (TableName: string) => {
   const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()), {
     marshallOptions: { removeUndefinedValues: true },
   });
-  const read = createBatchReader(client, TableName);
+  const readItem = createBatchReader(client, TableName);
+  // Only this table's items may be prefetched, because only its writes drop the request's cache.
+  const read: ReadItem = (key) => {
+    noteItemRead(`${key.PK}\n${key.SK}`, () => readItem(key));
+    return readItem(key);
+  };
   const cachedQuery = createCachedReader<QueryCommandOutput>(({ Items }) => Items?.length ?? 1);
 
   const runQuery = (request: Query, Select?: "COUNT"): Promise<QueryCommandOutput> => {

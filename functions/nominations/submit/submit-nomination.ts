@@ -74,6 +74,8 @@ const showSummary = async (
     // Prefetched: most dossiers go to their alliance first.
     registry.findOrganisation(nomination.allianceId),
     prefetchCampaign(deps, nomination),
+    // Read for the receipts when the form is sent, which then needs no second batch.
+    registry.listSeatsByOrganisation(nomination.ownerId),
   ]);
   if (!season || !owner)
     throw new NotFound(`The season or owner of nomination ${nomination.id} was not found`);
