@@ -1,4 +1,4 @@
-import { getAward, type AwardCode } from "../../schemas/catalogue/awards.ts";
+import type { AwardCode } from "../../schemas/catalogue/awards.ts";
 import type { Pledge, CampaignYearKey } from "../../schemas/registry/pledge.ts";
 import type { Organisation, Season } from "../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
@@ -25,11 +25,13 @@ export async function findPledgeObstacles(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   { season, award, owner }: IntendedNomination,
 ): Promise<readonly MissingPledgeObstacle[]> {
-  if (!getAward(award).pledged) return [];
-  const year = requiredPledgeYear(await registry.listCampaignYears(), season, award);
-  if (!year) return [];
-  const pledges = await loadPledges(registry, year, owner);
-  if (pledges.some(({ signed }) => signed !== undefined)) return [];
+  const key = requiredPledgeYear(season, award);
+  if (!key) return [];
+  const [year, pledges] = await Promise.all([
+    registry.findCampaignYear(key),
+    loadPledges(registry, key, owner),
+  ]);
+  if (!year || pledges.some(({ signed }) => signed !== undefined)) return [];
   const own = pledges.find(({ organisationId }) => organisationId === owner.id);
   const state = registrationState(year, own, toLocalDate(clock.now()));
   return [{ kind: "not-pledged", year, unitId: owner.id, state }];

@@ -1,6 +1,6 @@
 import { type AwardCode, getAward } from "../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
-import type { CampaignYear, Pledge } from "../../schemas/registry/pledge.ts";
+import type { CampaignYear, CampaignYearKey, Pledge } from "../../schemas/registry/pledge.ts";
 import type { Season } from "../../schemas/registry/registry.ts";
 
 /**
@@ -28,12 +28,11 @@ export const registrationState = (
 };
 
 /**
- * Returns the campaign year whose pledge a unit must have signed to be nominated for an award.
- * Undefined unless the season is annual, it and the award require a pledge, and registration was
- * opened.
+ * Returns the campaign year whose pledge a unit must have signed to be nominated for an award, if
+ * its registration was opened. Undefined unless the season is annual, and it and the award require
+ * a pledge.
  */
 export const requiredPledgeYear = (
-  years: readonly CampaignYear[],
   {
     kind,
     campaignId,
@@ -41,7 +40,7 @@ export const requiredPledgeYear = (
     requiresPledge = true,
   }: Pick<Season, "campaignId" | "kind" | "requiresPledge" | "year">,
   award: AwardCode,
-): CampaignYear | undefined =>
-  kind === "annual" && requiresPledge && getAward(award).pledged
-    ? years.find((candidate) => candidate.campaignId === campaignId && candidate.year === year)
+): CampaignYearKey | undefined =>
+  kind === "annual" && campaignId !== undefined && requiresPledge && getAward(award).pledged
+    ? { campaignId, year }
     : undefined;

@@ -26,6 +26,14 @@ export type PledgeTarget = z.infer<typeof PledgeTarget>;
 /** The key by which a campaign year's pledges are looked up. */
 export type CampaignYearKey = Pick<CampaignYear, "campaignId" | "year">;
 
+/** A campaign has one record a year, because the id follows from the key. */
+export function toCampaignYearId(
+  { campaignId, year }: CampaignYearKey,
+  sha256: (text: string) => string,
+): Id {
+  return `c-${sha256(`${campaignId} ${year}`).slice(0, 16)}`;
+}
+
 /**
  * A unit's registration for a campaign year. Without `signed`, the unit is allowed to register late
  * but has not yet.

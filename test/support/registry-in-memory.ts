@@ -90,6 +90,7 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
       Promise.resolve(campaigns.find(({ id }) => id === campaignId)),
     findCampaignsForSeasons: (of) =>
       Promise.resolve(campaigns.filter(({ id }) => of.some(({ campaignId }) => campaignId === id))),
+    findCampaignYear: () => Promise.resolve(undefined),
     listCampaignYears: () => Promise.resolve([]),
     launchCampaignYear: unsupported,
     findPledges: () => Promise.resolve([]),
@@ -109,6 +110,7 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     cancelMerger: unsupported,
     listRegulations: () => Promise.resolve([]),
     saveRegulation: unsupported,
+    findLegalChange: () => Promise.resolve(undefined),
     listLegalChanges: () => Promise.resolve([]),
     saveLegalChange: unsupported,
     saveMergerEffects: unsupported,

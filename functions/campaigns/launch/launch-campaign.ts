@@ -1,5 +1,6 @@
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { toCampaignYearId } from "../../../schemas/registry/pledge.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -79,7 +80,7 @@ async function serveLaunchForm(
         );
       }
 
-      const id = `c-${hasher(`${campaign.id} ${year.year}`).slice(0, 16)}`;
+      const id = toCampaignYearId({ campaignId: campaign.id, year: year.year }, hasher);
       const existing = years.find((candidate) => candidate.id === id);
       const compared = existing && definition.parse(form, toLaunchForm(existing));
       if (compared?.status === 409)

@@ -10,6 +10,7 @@ import type { Page } from "../paging.ts";
 
 /** Stores campaign years and the pledges with which units register for them. */
 export type PledgeStore = {
+  readonly findCampaignYear: (key: CampaignYearKey) => Promise<CampaignYear | undefined>;
   /** Lists every campaign year that was ever open for registration, latest deadline first. */
   readonly listCampaignYears: () => Promise<CampaignYear[]>;
   /**

@@ -1,10 +1,15 @@
-import { CampaignYear, Pledge, PledgeSum } from "../../../../schemas/registry/pledge.ts";
+import {
+  CampaignYear,
+  Pledge,
+  PledgeSum,
+  toCampaignYearId,
+} from "../../../../schemas/registry/pledge.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { indexPartitions } from "../index-partitions.ts";
-import { keys } from "../keys.ts";
+import { keys, sha256Hex } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildEditedRowWrites } from "./edited-rows.ts";
@@ -20,6 +25,7 @@ export const createPledgeMethods = (
   clock: Clock,
 ): Pick<
   Registry,
+  | "findCampaignYear"
   | "listCampaignYears"
   | "savePledge"
   | "launchCampaignYear"
@@ -28,6 +34,8 @@ export const createPledgeMethods = (
   | "listPledgeSums"
   | "listPledgedIds"
 > => ({
+  findCampaignYear: (key) =>
+    table.get(CampaignYear, keys.campaignYear(toCampaignYearId(key, sha256Hex))),
   listCampaignYears: async () => {
     const years = await table.queryAll(CampaignYear, { partition: keys.campaignYear("").PK });
     return years.toSorted((a, b) => (a.until > b.until ? -1 : 1));

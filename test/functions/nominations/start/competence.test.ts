@@ -6,6 +6,8 @@ import {
 } from "../../../../functions/nominations/eligibility/competence.rules.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { LegalChange } from "../../../../schemas/law/legal-register.ts";
 import { nationalAwardCodes } from "../../../../schemas/catalogue/awards.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { OrganisationKind, type Season } from "../../../../schemas/registry/registry.ts";
@@ -118,6 +120,23 @@ describe("a cooperative's officer", () => {
       expect(page.text).toContain(explanation);
     }
     expect(await deps.nominations.find(form.id)).toBeUndefined();
+  });
+
+  it("can start one as soon as the register says so, although the form showed otherwise", async () => {
+    const { deps, request } = await fixture();
+    expect((await withRequestCache(() => request(selection))).text).toContain(explanation);
+    const row = {
+      id: "opened",
+      kind: "competence",
+      grantor: "alliance",
+      awards: ["WORKER_ADV"],
+      within: ["cooperative"],
+    };
+    await deps.registry.saveLegalChange(
+      LegalChange.parse({ number: 1, at: deps.clock.now(), saved: [row], removed: [] }),
+      { actor: { kind: "system" }, facts: {} },
+    );
+    expect((await withRequestCache(() => request(form, "POST"))).status).toBe(303);
   });
 
   it("can still submit a draft that was started before", async () => {
