@@ -62,8 +62,8 @@ const diffRows = async (
   const claimed = [...byYear, ...byUnit].filter(({ decidedHere }) => decidedHere === true);
   const unfounded = await mapInBatches(claimed, async (row) => {
     const cited = parseCitedDecision(row);
-    const { rows, isUnread } = cited ? await loadGrants(cited) : { rows: [], isUnread: false };
-    return isUnread || rows.some((signed) => rowFacts(signed) === rowFacts(row)) ? [] : [row];
+    const granted = cited && (await loadGrants(cited));
+    return granted && (granted.isUnread || granted.facts.has(rowFacts(row))) ? [] : [row];
   });
   // One name has one row per award and year, which cites the later of two decisions.
   const missing = expected.filter((signed) => !byUnit.some((row) => holdsAward(row, signed)));
@@ -85,8 +85,10 @@ const createGrantLoader = (deps: RowDeps) => {
     const stored = await deps.decisions.findByNumber(number, year);
     const verified = await loadVerifiedDecision(deps, number, year, stored);
     const { paper, amendedBy = [] } = verified ?? {};
+    const rows = paper ? listSignedAwards(paper, amendedBy, stored).map(({ row }) => row) : [];
     return {
-      rows: paper ? listSignedAwards(paper, amendedBy, stored).map(({ row }) => row) : [],
+      rows,
+      facts: new Set(rows.map(rowFacts)),
       isPublished: stored?.state !== "numbered" && stored?.state !== "issued",
       // The check of the decision itself reports a file that cannot be compared.
       isUnread: verified !== undefined && !paper,
