@@ -122,7 +122,13 @@ const listSubjectLinks = async (
   subjectId: string,
   filter: NonNullable<Parameters<LinkStore["revoke"]>[2]>,
 ) => {
-  const rows = await table.queryAll(SubjectLinkRow, { partition: `LINKS#${subjectId}` });
+  const { purpose: wantedPurpose, personId: wantedPerson } = filter;
+  const rows = await table.queryAll(SubjectLinkRow, {
+    partition: `LINKS#${subjectId}`,
+    // Inviting a vote's members would otherwise read every member's links for each of them.
+    ...(wantedPurpose !== undefined &&
+      wantedPerson !== undefined && { prefix: `${wantedPurpose}#${wantedPerson}` }),
+  });
   return rows.filter(
     ({ personId, purpose }) =>
       (filter.personId === undefined || filter.personId === personId) &&
