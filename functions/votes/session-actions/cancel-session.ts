@@ -10,8 +10,7 @@ import { reportResumeFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { finalizeCancellation } from "../session/update-session.ts";
 import { loadManagedSession } from "../session/find-session.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { type CancelRestriction, findCancelRestriction } from "../session/cancellation.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 import { cancelSessionForm } from "./session-action-forms.rules.ts";
@@ -42,14 +41,9 @@ export async function cancelSessionRoute(
   if (session.state !== "open" && session.state !== "cancelled") {
     return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...closed }, 409);
   }
-  const isVoter = roundVoters(withCurrentHolders(session), 1).some(
-    ({ personId }) => personId === viewer.person.id,
-  );
   const box = await deps.ballotBoxes.find(session.id, 1);
-  // To prevent cancelling to avoid a result, a session with ballots cannot be cancelled by one of
-  // its voters or a second time.
-  const restriction = isVoter ? "voted" : session.cancelledBefore ? "again" : undefined;
-  const showRefusal = (why: "voted" | "again") =>
+  const restriction = findCancelRestriction(session, viewer.person.id);
+  const showRefusal = (why: CancelRestriction) =>
     htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...cancel.refused[why] }, 409);
   if (restriction && session.state === "open" && session.round === 1 && box && box.cast > 0)
     return showRefusal(restriction);
@@ -82,12 +76,8 @@ export async function cancelSessionRoute(
   }
 }
 
-/**
- * The outcome of a cancellation. `not-begun`: the box is not open yet. `voted`: the box has ballots
- * and the caller is a voter. `again`: the box has ballots and an earlier session on the same
- * nominees was cancelled. `changed`: a concurrent write.
- */
-type CancelOutcome = "cancelled" | "counted" | "voted" | "again" | "not-begun" | "changed";
+/** The outcome of a cancellation. `not-begun`: the box is not open yet. `changed`: a concurrent write. */
+type CancelOutcome = "cancelled" | "counted" | CancelRestriction | "not-begun" | "changed";
 
 /**
  * Cancels a session in its first round. The ballot box's conditional write settles a race with the
@@ -97,7 +87,7 @@ type CancelOutcome = "cancelled" | "counted" | "voted" | "again" | "not-begun" |
 async function cancelSession(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "sessions">,
   session: Session,
-  { by, restriction }: { readonly by: string; readonly restriction: "voted" | "again" | undefined },
+  { by, restriction }: { readonly by: string; readonly restriction: CancelRestriction | undefined },
   reason: string,
 ): Promise<CancelOutcome> {
   if (session.state === "cancelled") return resumeAsCancelled(deps, session);

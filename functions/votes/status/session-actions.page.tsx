@@ -5,6 +5,7 @@ import { LinkList } from "../../platform/components/link-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { sessionActionMessages } from "../schedule/session-actions.messages.ts";
 import { withCountedElectorate } from "../seats/seats.rules.ts";
+import { findCancelRestriction } from "../session/cancellation.rules.ts";
 import { sessionMessages } from "../session/sessions.messages.ts";
 
 const actionRoutes = {
@@ -59,6 +60,7 @@ type SessionActionsProps = {
   readonly canCloseEarly: boolean;
   /** Voting has not opened yet, so reminders are not offered. */
   readonly isBeforeOpening: boolean;
+  readonly hasBallots: boolean;
 };
 
 /** Renders the links for managing an open session. */
@@ -66,13 +68,20 @@ export const SessionActions = ({
   session,
   canCloseEarly,
   isBeforeOpening,
+  hasBallots,
 }: SessionActionsProps) => {
-  const { language } = usePageContext();
+  const { language, viewer } = usePageContext();
+  const isFirstRound = session.round === 1;
+  const restriction =
+    isFirstRound && hasBallots && viewer
+      ? findCancelRestriction(session, viewer.person.id)
+      : undefined;
   const messages = sessionActionMessages[language];
+  const refusal = restriction && messages.cancel.refused[restriction];
   const actions = [
     ...(canCloseEarly ? (["close"] as const) : isBeforeOpening ? [] : (["remind"] as const)),
     "extend" as const,
-    ...(session.round === 1 ? (["cancel"] as const) : []),
+    ...(isFirstRound && !refusal ? (["cancel"] as const) : []),
   ];
   return (
     <section aria-labelledby="acts">
@@ -84,6 +93,7 @@ export const SessionActions = ({
           hint: messages[action].hint,
         }))}
       />
+      {refusal && <p class="hint">{`${refusal.title}. ${refusal.next}`}</p>}
     </section>
   );
 };

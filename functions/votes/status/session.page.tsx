@@ -155,6 +155,7 @@ export const SessionPage = (props: Props) => {
           session={session}
           canCloseEarly={management.canCloseEarly}
           isBeforeOpening={displayState === "called"}
+          hasBallots={box !== undefined && box.cast > 0}
         />
       )}
       {session.state === "announced" ? (

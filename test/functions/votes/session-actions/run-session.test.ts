@@ -6,6 +6,7 @@ import { cancelSessionRoute } from "../../../../functions/votes/session-actions/
 import { closeSessionRoute } from "../../../../functions/votes/session-actions/close-session.ts";
 import { extendSessionRoute } from "../../../../functions/votes/session-actions/extend-session.ts";
 import { remindVotersRoute } from "../../../../functions/votes/session-actions/remind-voters.ts";
+import { showSession } from "../../../../functions/votes/status/show-session.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { startSessionWorkflow } from "../session-machine.ts";
@@ -206,6 +207,20 @@ describe("ending a session early", () => {
       expect.stringContaining("không hủy thêm lần nữa được"),
     ]);
     expect((await deps.loadSession(2)).state).toBe("open");
+  });
+
+  it("is offered only to those who may do it, and the others read why not", async () => {
+    await setUpSession();
+    const show = async (personId: string) => {
+      const request = { ...(await requestAs(personId)), query: new URLSearchParams() };
+      return String((await showSession(deps, request)).body);
+    };
+    const link = `href="/sessions/${session}/cancel"`;
+    expect(await show("an-lam-dong")).toContain(link);
+    await deps.cast("an-dak-lak", agreeTo(1, 2));
+    expect(await show("an-lam-dong")).not.toContain(link);
+    expect(await show("an-lam-dong")).toContain("thành viên của phiên không hủy được");
+    expect(await show("desk")).toContain(link);
   });
 
   it("ends as either cancelled or counted when both race at closing time", async () => {

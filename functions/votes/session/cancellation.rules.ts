@@ -1,0 +1,22 @@
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+
+/**
+ * `voted`: the person is one of the voters. `again`: an earlier session on the same nominees was
+ * cancelled.
+ */
+export type CancelRestriction = "voted" | "again";
+
+/**
+ * Returns why a person may cancel a session only while its box is empty, if that is so. Otherwise
+ * they could cancel to avoid a result.
+ */
+export function findCancelRestriction(
+  session: Session,
+  personId: string,
+): CancelRestriction | undefined {
+  const voters = roundVoters(withCurrentHolders(session), 1);
+  if (voters.some((voter) => voter.personId === personId)) return "voted";
+  return session.cancelledBefore ? "again" : undefined;
+}
