@@ -15,12 +15,12 @@ import { collectDemoOutput, type DemoOutput } from "../../infra/scenarios/demo/c
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import type { TayNguyenResult } from "../../infra/scenarios/demo/play-tay-nguyen.ts";
-import { playDemoYear, demoYearStartMs } from "../../infra/scenarios/demo/play-year.ts";
-import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
+import { demoYearStartMs } from "../../infra/scenarios/demo/play-year.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { machineArn, localConfig } from "../../infra/local/host/local-config.ts";
 import { MailRecord } from "../../schemas/messaging/mail.ts";
 import { NominationEvent } from "../../schemas/nominations/event.ts";
+import { playDemoYearWithoutIdleMonths } from "./play-demo-year.ts";
 import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./season-host.ts";
 
 const run = promisify(execFile);
@@ -32,7 +32,7 @@ let papers: DemoOutput;
 
 beforeAll(async () => {
   season = await startSeasonHost({ clockStart: demoYearStartMs });
-  played = await playDemoYear(createScenarioContext(season.url));
+  played = await playDemoYearWithoutIdleMonths(season);
   papers = await collectDemoOutput(season.url, {
     desk: demoUsers.desk,
     season: "co-thi-dua-2022",

@@ -5,8 +5,7 @@ import { collectDemoOutput } from "../../infra/scenarios/demo/collect-output.ts"
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
-import { demoYearStartMs, playDemoYear } from "../../infra/scenarios/demo/play-year.ts";
-import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
+import { demoYearStartMs } from "../../infra/scenarios/demo/play-year.ts";
 import type { ExternalCode } from "../../infra/local/host/functions/function-runner.ts";
 import { startHost, type Host } from "../../infra/local/host/host.ts";
 import { getStageRule } from "../../schemas/catalogue/stages.ts";
@@ -14,6 +13,7 @@ import { workingDaysToTimeoutSeconds } from "../../schemas/values/working-days.t
 import { VerifyRecordOutput } from "../../schemas/audit/verification.ts";
 import { productPages } from "../browser/product-pages.ts";
 import { seedBrowserSeason } from "../browser/seed-browser-season.ts";
+import { playDemoYearWithoutIdleMonths } from "../journeys/play-demo-year.ts";
 import { startSeasonHost } from "../journeys/season-host.ts";
 import { playTie, settleTie } from "../journeys/votes/play-cluster.ts";
 import { playCouncil } from "../journeys/votes/play-council.ts";
@@ -55,7 +55,7 @@ const playCases = async <Context>(
 const year: Stage = async (code) => {
   await using host = await startSeasonHost({ code, clockStart: demoYearStartMs });
   await host.invoke("WaitForRole", { seconds: 0.01 });
-  const played = await playDemoYear(createScenarioContext(host.url));
+  const played = await playDemoYearWithoutIdleMonths(host);
   const query = { desk: demoUsers.desk, season: "co-thi-dua-2022", ...played };
   const { awardeeNames, number } = await collectDemoOutput(host.url, query);
   const expected = readDemoNominees().filter(({ standing }) => standing === "put-forward");

@@ -3,6 +3,11 @@ import { readTextFile, writeFileAtomically } from "./data-folder/state-files.ts"
 import { StartFailure } from "../errors.ts";
 type Timer = { readonly due: number; readonly order: number; readonly run: () => unknown };
 
+type AdvanceOptions = {
+  /** The caller knows that nothing waits meanwhile, so scheduled functions need not run daily. */
+  readonly isIdle?: boolean;
+};
+
 /** The embedded host's clock: real time plus an offset that can be advanced manually. */
 export type VirtualClock = {
   /** Epoch milliseconds, as the functions and the workflow engine see them. */
@@ -10,11 +15,13 @@ export type VirtualClock = {
   /** Schedules `run` once at `due` (epoch milliseconds). Returns a function that cancels it. */
   readonly at: (due: number, run: () => unknown) => () => void;
   /** Moves the clock forward, running due timers in order and awaiting each before the next. */
-  readonly advance: (milliseconds: number) => Promise<void>;
+  readonly advance: (milliseconds: number, options?: AdvanceOptions) => Promise<void>;
   /** Milliseconds added to real time so far. Persist this to continue after a restart. */
   readonly offset: () => number;
   /** The advance in progress, in epoch milliseconds. */
-  readonly currentAdvance: () => { readonly from: number; readonly to: number } | undefined;
+  readonly currentAdvance: () =>
+    | (AdvanceOptions & { readonly from: number; readonly to: number })
+    | undefined;
   /** Milliseconds skipped within the last real minute, perhaps while a request was in flight. */
   readonly recentlySkippedMs: () => number;
   readonly stop: () => void;
@@ -72,8 +79,8 @@ export const createVirtualClock = (startOffset = 0): VirtualClock => {
     alarm.unref();
   };
 
-  const advanceTo = async (target: number) => {
-    currentAdvance = { from: now(), to: target };
+  const advanceTo = async (target: number, options?: AdvanceOptions) => {
+    currentAdvance = { ...options, from: now(), to: target };
     for (;;) {
       // Wait for timers that already fired in real time, or an in-flight request would appear to
       // take days.
@@ -101,8 +108,8 @@ export const createVirtualClock = (startOffset = 0): VirtualClock => {
         timers.delete(timer);
       };
     },
-    advance: (milliseconds) => {
-      const done = advancing.then(() => advanceTo(now() + milliseconds));
+    advance: (milliseconds, options) => {
+      const done = advancing.then(() => advanceTo(now() + milliseconds, options));
       advancing = done.catch(() => undefined);
       return done;
     },
@@ -145,8 +152,8 @@ export const createPersistentClock = (
         saveOffset();
         return run();
       }),
-    advance: async (milliseconds) => {
-      await clock.advance(milliseconds);
+    advance: async (milliseconds, options) => {
+      await clock.advance(milliseconds, options);
       saveOffset();
     },
   };

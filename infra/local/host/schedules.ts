@@ -29,15 +29,7 @@ export const startSchedules = (
 const repeatEvery = (period: number, clock: VirtualClock, run: () => Promise<unknown>) => {
   let cancel: () => void = () => undefined;
   const arm = () => {
-    const now = clock.now();
-    const { from, to } = clock.currentAdvance() ?? { from: now, to: now };
-    const last = Math.floor(to / period) * period;
-    // During a long clock advance, run only daily at 07:00 Vietnam time, and at the last due time.
-    const due =
-      to - from > longAdvanceMs && last > now
-        ? Math.min(nextMultiple(now, Math.max(period, dayMs)), last)
-        : nextMultiple(now, period);
-    cancel = clock.at(due, async () => {
+    cancel = clock.at(findNextRun(period, clock), async () => {
       arm();
       await run();
     });
@@ -47,6 +39,15 @@ const repeatEvery = (period: number, clock: VirtualClock, run: () => Promise<unk
     cancel();
   };
 };
+
+/** During a long clock advance, a function runs only daily at 07:00 Vietnam time, and at its last due time. */
+function findNextRun(period: number, clock: VirtualClock): number {
+  const now = clock.now();
+  const { from, to, isIdle = false } = clock.currentAdvance() ?? { from: now, to: now };
+  const last = Math.floor(to / period) * period;
+  if (to - from <= longAdvanceMs || last <= now) return nextMultiple(now, period);
+  return isIdle ? last : Math.min(nextMultiple(now, Math.max(period, dayMs)), last);
+}
 
 const longAdvanceMs = 21_600_000;
 const dayMs = 86_400_000;

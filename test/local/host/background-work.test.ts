@@ -111,6 +111,13 @@ it("runs scheduled functions once a day and at the end when the clock jumps by d
   expect(await host.invoke("CountHours", {})).toBe(1 + 2 + 1 + 1);
 });
 
+it("leaves out the daily runs of a jump that is known to be idle", async () => {
+  await using host = await startTestHost({ clockStart: Date.UTC(2026, 9, 12, 0, 30) });
+  await host.clock.advance(60 * hour, { isIdle: true });
+  // At 01:00, half an hour before the end, and this invocation.
+  expect(await host.invoke("CountHours", {})).toBe(3);
+});
+
 it("uses a configured external service instead of its own", async () => {
   await using lender = await startTestHost();
   const env = { AWS_ENDPOINT_URL_KMS: lender.endpoints.kms };
