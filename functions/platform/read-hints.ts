@@ -12,7 +12,7 @@ import { isReadingRecent, once } from "./request-cache.ts";
 type Hints = Map<string, () => Promise<unknown>>;
 
 /** A page that reads more items is a list, and its next request is for other items. */
-const maxItemsPerPage = 16;
+const maxItemsPerPage = 25;
 const maxRememberedVisits = 1_000;
 
 const rememberedVisits = /* @__PURE__ */ once(() => new Map<string, Hints>());

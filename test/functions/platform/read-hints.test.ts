@@ -84,7 +84,7 @@ it("does not prefetch what the page keeps for a minute", async () => {
 });
 
 it("does not prefetch the items of a list", async () => {
-  let keys = Array.from({ length: 17 }, (_, index) => keyOf(`e${index}`));
+  let keys = Array.from({ length: 26 }, (_, index) => keyOf(`e${index}`));
   const send = aRoute("/e", async () => String((await table.getMany(Row, keys)).length));
   await send("GET");
   keys = [];
