@@ -1,5 +1,6 @@
 import type { AmendmentSummary } from "../../../schemas/decision.ts";
 import type { DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { type Language } from "../../../schemas/primitives.ts";
@@ -23,40 +24,63 @@ import { loadScoringScale } from "../scoring/scoring-scale.ts";
 import { listConfirmableFacts } from "../report-content/writing.rules.ts";
 import { getStageRoute } from "../routing/routes.rules.ts";
 import { type NominationStatus, buildProgressTrack } from "./status.rules.ts";
-import { buildNominationTimeline, isHistory } from "./timeline/timeline.rules.ts";
+import {
+  buildNominationTimeline,
+  isHistory,
+  type NominationTimelineEntry,
+} from "./timeline/timeline.rules.ts";
 
 type StatusDeps = Pick<
   Deps,
   "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "registry"
 >;
 
-/** Loads a nomination's status by its id. Throws `NotFound` unless the viewer may read it. */
+/**
+ * Loads a nomination's status by its id, with a timeline of every event and email. Throws `NotFound`
+ * unless the viewer may read it.
+ */
 export async function loadNominationStatus(
   deps: StatusDeps,
   viewer: Viewer,
   id: string | undefined,
   language: Language,
-): Promise<NominationStatus> {
-  return loadStatusOf(deps, viewer, await loadReadableNomination(deps, viewer, id), language);
+): Promise<NominationStatus & { readonly timeline: readonly NominationTimelineEntry[] }> {
+  const nomination = await loadReadableNomination(deps, viewer, id);
+  const [status, mails] = await Promise.all([
+    loadStatusOf(deps, viewer, nomination, language),
+    loadPastMails(deps, nomination),
+  ]);
+  const isDesk = findFreezeSeat(viewer) !== undefined;
+  return {
+    ...status,
+    timeline: buildNominationTimeline(status.events, mails, status.names, language, isDesk),
+  };
 }
 
-/** Loads the holder, route, checklist, versions and timeline of a nomination that the viewer may read. */
+/** Leaves out scheduled reminders, which are stored long before they are sent. */
+export async function loadPastMails(
+  { clock, mailRecords }: Pick<Deps, "clock" | "mailRecords">,
+  { id }: Nomination,
+): Promise<MailRecord[]> {
+  return (await mailRecords.listBySubject(id)).filter(({ at }) => at <= clock.now());
+}
+
+/** Loads the holder, route, checklist, versions and history of a nomination that the viewer may read. */
 export async function loadStatusOf(
   deps: StatusDeps,
   viewer: Viewer,
   nomination: Nomination,
   language: Language,
 ): Promise<NominationStatus> {
-  const { nominations, registry, mailRecords, clock } = deps;
+  const { nominations, registry, clock } = deps;
   const { id, seasonId, ownerId, holder, award, state } = nomination;
   const isDesk = findFreezeSeat(viewer) !== undefined;
   const now = clock.now();
-  const [season, owner, files, events, allMails, versions, holders, amended] = await Promise.all([
+  const [season, owner, files, events, versions, holders, amended] = await Promise.all([
     registry.findSeason(seasonId),
     registry.findOrganisation(ownerId),
     nominations.listFiles(id),
     nominations.listEvents(id),
-    mailRecords.listBySubject(id),
     loadRecentVersions(nominations, nomination),
     holder ? registry.listSeatHolders(holder, toLocalDate(now)) : [],
     loadAmendments(deps, nomination),
@@ -68,8 +92,6 @@ export async function loadStatusOf(
     throw new NotFound(
       `Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`,
     );
-  // Leave out scheduled reminders, which are stored long before they are sent.
-  const pastMails = allMails.filter((mail) => mail.at <= now);
   const [names, scale, pledge, unpledged] = await Promise.all([
     loadEventNames(registry)(events, holder ? [holder.organisationId] : []),
     isEditable(nomination) ? loadScoringScale(deps, nomination) : undefined,
@@ -104,18 +126,11 @@ export async function loadStatusOf(
     frozenBy: names.people.find((entry) => entry.id === nomination.frozen?.by)?.name ?? "",
     holders: holders.map(({ person }) => person),
     events,
-    mails: pastMails,
-    timeline: buildNominationTimeline(
-      events,
-      pastMails,
-      { ...names, award: nomination.award },
-      language,
-      isDesk,
-    ),
+    names: { ...names, award },
     history: buildNominationTimeline(
       events.filter(isHistory),
       [],
-      { ...names, award: nomination.award },
+      { ...names, award },
       language,
       isDesk,
     ),

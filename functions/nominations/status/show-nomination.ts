@@ -10,7 +10,7 @@ import {
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
 import { loadTrace } from "./trace/load-trace.ts";
-import { loadStatusOf } from "./load-status.ts";
+import { loadPastMails, loadStatusOf } from "./load-status.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
 import type { NominationNotice, NominationView } from "./status.rules.ts";
 import { loadRemindersFromQuery } from "../../work/stalls/reminded-today.ts";
@@ -41,12 +41,13 @@ export async function showNomination(
       : undefined;
   const nomination = withAwaitedSeat(stored, decision, deps.clock.now());
   const pendingStatus = loadStatusOf(deps, viewer, nomination, pageContext.language);
-  const [status, trace, award] = await Promise.all([
+  const desk = findDeskSeat(viewer) !== undefined;
+  const [status, trace, award, mails] = await Promise.all([
     pendingStatus,
     loadTrace(deps, viewer, stored, pendingStatus),
     loadAward?.(),
+    desk ? loadPastMails(deps, nomination) : [],
   ]);
-  const desk = findDeskSeat(viewer) !== undefined;
   const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
   const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
   return htmlReply(pageContext, ShowNominationPage, {
@@ -54,6 +55,7 @@ export async function showNomination(
     now: deps.clock.now(),
     trace,
     award,
+    mails,
     is: {
       owner: isOfficer || writer,
       writer,

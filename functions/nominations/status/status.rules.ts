@@ -14,11 +14,11 @@ import type { AnsweredObjection } from "../consultation/objections.rules.ts";
 import type { Question } from "../consultation/questions.rules.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import type { ConfirmableFact } from "../report-content/writing.rules.ts";
-import type { NominationTimelineEntry } from "./timeline/timeline.rules.ts";
+import type { NominationTimelineEntry, TimelineNames } from "./timeline/timeline.rules.ts";
 import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { QrCodeShape } from "../../../schemas/documents/document.ts";
 
-/** A nomination's current status, with its related records and timeline. */
+/** A nomination's current status, with its related records and history. */
 export type NominationStatus = {
   readonly nomination: Nomination;
   readonly season: Season;
@@ -58,9 +58,8 @@ export type NominationStatus = {
   /** The people who must act next. */
   readonly holders: readonly Person[];
   readonly events: readonly NominationEvent[];
-  readonly mails: readonly MailRecord[];
-  /** Every event and email, as the API returns them. */
-  readonly timeline: readonly NominationTimelineEntry[];
+  /** Those whom the events name. */
+  readonly names: TimelineNames;
   /** The timeline without emails and routine automatic steps. */
   readonly history: readonly NominationTimelineEntry[];
 };
@@ -84,6 +83,8 @@ export type NominationNotice =
 
 export type NominationView = NominationStatus & {
   readonly now: Instant;
+  /** Empty unless the viewer is the desk. */
+  readonly mails: readonly MailRecord[];
   /** Undefined for a draft or a closed nomination. */
   readonly trace: Trace | undefined;
   /**

@@ -9,7 +9,7 @@ import { traceMessages } from "../trace/trace.messages.ts";
 const shownDraftEntries = 4;
 
 /** Renders what people did with a nomination and, for the desk, the emails about it. */
-export const HistoryCard = ({ history, mails, is }: NominationView) => {
+export const HistoryCard = ({ history, mails }: NominationView) => {
   const { language } = usePageContext();
   const { folds } = traceMessages[language];
   const bouncedCount = mails.filter(({ state }) => state === "bounced").length;
@@ -26,7 +26,7 @@ export const HistoryCard = ({ history, mails, is }: NominationView) => {
           <Timeline items={history.slice(shown).map(toTimelineItem)} />
         </Fold>
       )}
-      {is.desk && mails.length > 0 && (
+      {mails.length > 0 && (
         <Fold title={folds.mails} result={folds.mailCount(mails.length, bouncedCount)}>
           <Timeline items={buildMailEntries(mails, language).map(toTimelineItem)} />
         </Fold>

@@ -30,7 +30,7 @@ export type NominationTimelineEntry = {
   readonly lines: readonly string[];
 };
 
-type Names = {
+export type TimelineNames = {
   /** Selects the titles of the stages. */
   readonly award?: AwardCode;
   readonly people: readonly { readonly id: string; readonly name: string }[];
@@ -44,7 +44,7 @@ type Names = {
 export const buildNominationTimeline = (
   events: readonly NominationEvent[],
   mails: readonly MailRecord[],
-  names: Names,
+  names: TimelineNames,
   language: Language,
   forDesk = false,
 ): readonly NominationTimelineEntry[] =>
@@ -81,7 +81,7 @@ export const buildMailEntries = (
 
 const eventEntry = (
   event: NominationEvent,
-  names: Names,
+  names: TimelineNames,
   language: Language,
 ): NominationTimelineEntry => ({
   at: event.at,
@@ -103,7 +103,11 @@ const mailEntry = (
   };
 };
 
-const actorName = ({ actor }: NominationEvent, names: Names, language: Language): string => {
+const actorName = (
+  { actor }: NominationEvent,
+  names: TimelineNames,
+  language: Language,
+): string => {
   if (actor.kind === "system") return timelineMessages[language].system;
   if (actor.kind === "body") return actor.name;
   const person = names.people.find(({ id }) => id === actor.personId)?.name;
@@ -119,7 +123,7 @@ const eventTitle = ({ kind, facts }: NominationEvent, language: Language): strin
 
 const eventLines = (
   { kind, facts }: NominationEvent,
-  { organisations, award }: Names,
+  { organisations, award }: TimelineNames,
   language: Language,
 ): string[] => {
   const messages = timelineMessages[language];

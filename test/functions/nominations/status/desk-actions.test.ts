@@ -1,5 +1,5 @@
 import { parse } from "node-html-parser";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../../functions/desk/reassign/reassign-stage.ts";
 import { remindHolder } from "../../../../functions/desk/remind/remind-holder.ts";
@@ -44,6 +44,19 @@ beforeEach(async () => {
   await deps.nominate(number);
 });
 afterEach(() => deps.close());
+
+it("reads and lists a nomination's emails only for the desk", async () => {
+  await remind({ form: await currentFormId() });
+  const listBySubject = vi.fn(deps.mailRecords.listBySubject);
+  const show = async (viewer: typeof desk) => {
+    const request = aSignedInRequest(viewer, { params: { id: anId("n", number) } });
+    const watched = { ...deps, mailRecords: { ...deps.mailRecords, listBySubject } };
+    return String((await showNomination(watched, request)).body);
+  };
+  expect(await show(signedInAs("hoa"))).not.toContain("Gửi thư cho");
+  expect(listBySubject).not.toHaveBeenCalled();
+  expect(await show(desk)).toContain("Gửi thư cho");
+});
 
 describe("reminding from the desk", () => {
   it("emails a new link and records a reminder event", async () => {
