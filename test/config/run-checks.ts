@@ -41,7 +41,9 @@ async function runTests(args: readonly string[]): Promise<string[]> {
   const choosesTests = args.some((arg) => /\.test\b|^--mode\b/u.test(arg));
   const vitest = ["node_modules/vitest/vitest.mjs", "run", "--config=test/config/vitest.config.ts"];
   const suite = choosesTests ? [] : ["--mode=quick"];
-  return (await runChild(process.execPath, [...vitest, ...suite, ...args])) === 0 ? [] : ["tests"];
+  // As the launcher does. Otherwise the browser tests' host warns about Web Crypto.
+  const command = ["--disable-warning=ExperimentalWarning", ...vitest, ...suite, ...args];
+  return (await runChild(process.execPath, command)) === 0 ? [] : ["tests"];
 }
 
 const [option, ...vitestArgs] = process.argv.slice(2);
