@@ -23,25 +23,34 @@ export function noteItemRead(key: string, read: () => Promise<unknown>): void {
   if (!isReadingRecent()) recording.getStore()?.set(key, read);
 }
 
-/** Starts to read the items that this function read when it last showed the page to the visitor. */
-export function prefetchHinted(visit: string): void {
-  for (const read of rememberedVisits().get(visit)?.values() ?? []) {
+/**
+ * Runs a request while reading the items that this function read when it last showed the page.
+ * `visit` names the page and its visitor. A request that `showsPage` replaces those hints.
+ */
+export async function withReadHints<Result>(
+  { visit, showsPage }: { readonly visit: string; readonly showsPage: boolean },
+  run: () => Promise<Result>,
+): Promise<Result> {
+  const prefetched = [...(rememberedVisits().get(visit)?.values() ?? [])].map((read) =>
     // A failed read is not cached, so the page's own read repeats it and reports the error.
     read().catch((error: unknown) => {
       reportHandledError(error, "Prefetch record");
-    });
+    }),
+  );
+  try {
+    return await (showsPage ? recordHints(visit, run) : run());
+  } finally {
+    // Lambda freezes the function after its response, and would leave a read half done.
+    await Promise.all(prefetched);
   }
 }
 
-/** Shows a page and remembers which items it read. `visit` names the page and its visitor. */
-export async function withHintsRecorded<Result>(
-  visit: string,
-  show: () => Promise<Result>,
-): Promise<Result> {
+async function recordHints<Result>(visit: string, show: () => Promise<Result>): Promise<Result> {
+  const visits = rememberedVisits();
+  // First, so that a visitor who is now refused keeps no hints.
+  visits.delete(visit);
   const hints: Hints = new Map();
   const result = await recording.run(hints, show);
-  const visits = rememberedVisits();
-  visits.delete(visit);
   if (hints.size > 0 && hints.size <= maxItemsPerPage) visits.set(visit, hints);
   const [oldest] = visits.keys();
   if (oldest !== undefined && visits.size > maxRememberedVisits) visits.delete(oldest);

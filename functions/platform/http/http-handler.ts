@@ -8,7 +8,7 @@ import { logInvocation } from "../middleware/log-invocation.ts";
 import { mapErrors, type ErrorFormat } from "../middleware/map-errors.ts";
 import type { RouteEvent, RouteMiddleware } from "../middleware/route-event.ts";
 import { policyHeaders, securityHeaders } from "../middleware/security-headers.ts";
-import { prefetchHinted, withHintsRecorded } from "../read-hints.ts";
+import { withReadHints } from "../read-hints.ts";
 import { withRequestCache } from "../request-cache.ts";
 import { toApiReply } from "./problem-details.ts";
 import { Unavailable } from "../pure/errors.ts";
@@ -57,7 +57,9 @@ export const httpHandler = (route: Route): HttpHandler => {
     .use(policyHeaders())
     .use(mapErrors(errors))
     .handler(async (event: APIGatewayProxyEventV2, context: Context) => {
-      const reply = await withRequestCache(() => withReadHints(event, () => inner(event, context)));
+      const reply = await withRequestCache(() =>
+        withReadHints(describeVisit(event), () => inner(event, context)),
+      );
       const wantsJson = prefersJson(event.headers["accept"]);
       return toHttpResponse(wantsJson ? toApiReply(reply) : reply, event);
     });
@@ -74,15 +76,11 @@ export const httpHandler = (route: Route): HttpHandler => {
     );
 };
 
-/** The visitor is known by the cookies, or by the token in the path of an emailed link. */
-function withReadHints(
-  { rawPath, cookies = [], requestContext }: APIGatewayProxyEventV2,
-  run: () => Promise<Reply>,
-): Promise<Reply> {
-  const visit = [rawPath, ...cookies].join("\n");
-  prefetchHinted(visit);
-  return requestContext.http.method === "GET" ? withHintsRecorded(visit, run) : run();
-}
+/** The visitor is known by the cookies, or by the token in an emailed link's path. */
+const describeVisit = ({ rawPath, cookies = [], requestContext }: APIGatewayProxyEventV2) => ({
+  visit: [rawPath, ...cookies].join("\n"),
+  showsPage: requestContext.http.method === "GET",
+});
 
 /** The first path parameter that is a generated id. Others may be tokens or text a caller chose. */
 const recordIdIn = ({ pathParameters = {} }: APIGatewayProxyEventV2): string | undefined =>

@@ -5,6 +5,7 @@ import {
   type WorkTable,
 } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { httpHandler } from "../../../functions/platform/http/http-handler.ts";
+import { Forbidden } from "../../../functions/platform/pure/errors.ts";
 import { seeOther } from "../../../functions/platform/reply.ts";
 import { withRecentReads } from "../../../functions/platform/request-cache.ts";
 import { startEmbeddedStores } from "../../support/embedded-stores.ts";
@@ -81,6 +82,18 @@ it("does not prefetch what the page keeps for a minute", async () => {
   });
   await send("GET");
   expect(await send("POST")).toEqual({ found: "/d2", requests: 0, items: 0 });
+});
+
+it("forgets the items of a page that has refused its visitor", async () => {
+  await point("f1", "f2");
+  let isAllowed = true;
+  const send = aRoute("/f", () =>
+    isAllowed ? follow("f1") : Promise.reject(new Forbidden("No seat")),
+  );
+  await send("GET");
+  isAllowed = false;
+  expect(await send("GET")).toMatchObject({ found: undefined, requests: 1 });
+  expect(await send("GET")).toMatchObject({ found: undefined, requests: 0 });
 });
 
 it("does not prefetch the items of a list", async () => {
