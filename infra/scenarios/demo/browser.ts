@@ -29,7 +29,7 @@ type ChosenFile = {
 
 /** A simulated browser that stores cookies, follows redirects and submits forms. */
 export type SimulatedBrowser = {
-  readonly open: (path: string) => Promise<BrowserPage>;
+  readonly open: (path: string, extraCookie?: string) => Promise<BrowserPage>;
   /**
    * Submits the first matching form with `values` overriding its fields. An array repeats the
    * field.
@@ -124,11 +124,16 @@ export const createBrowser = (
   baseUrl: string,
   jar: CookieJar = createCookieJar(),
 ): SimulatedBrowser => {
-  const follow = async (start: string, init: RequestInit = {}): Promise<BrowserPage> => {
+  const follow = async (
+    start: string,
+    init: RequestInit = {},
+    extraCookie?: string,
+  ): Promise<BrowserPage> => {
     let url = new URL(start, baseUrl).href;
     let request: RequestInit = init;
     for (let step = 0; step <= maxRedirects; step += 1) {
       const isSameOrigin = url.startsWith(baseUrl);
+      const cookie = [jar.header()["cookie"], extraCookie].filter(Boolean).join("; ");
       const response = await fetch(url, {
         ...request,
         redirect: "manual",
@@ -136,7 +141,7 @@ export const createBrowser = (
         headers: {
           accept: "text/html",
           "accept-encoding": "identity",
-          ...(isSameOrigin && jar.header()),
+          ...(isSameOrigin && { cookie }),
         },
       });
       if (isSameOrigin) jar.store(response);
@@ -152,8 +157,8 @@ export const createBrowser = (
   };
 
   return {
-    open: async (path) => {
-      const page = await follow(path);
+    open: async (path, extraCookie) => {
+      const page = await follow(path, {}, extraCookie);
       // An error page does not show what was done, so the caller must not act on it.
       if (page.status >= 500)
         throw new Error(`The page “${page.title}” returned status ${page.status}`);
