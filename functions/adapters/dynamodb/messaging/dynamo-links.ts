@@ -126,6 +126,7 @@ const listSubjectLinks = async (
   const rows = await table.queryAll(SubjectLinkRow, {
     partition: `LINKS#${subjectId}`,
     // Inviting a vote's members would otherwise read every member's links for each of them.
+    // A key of data format 1 ends with the person's id, so the prefix does too.
     ...(wantedPurpose !== undefined &&
       wantedPerson !== undefined && { prefix: `${wantedPurpose}#${wantedPerson}` }),
   });
