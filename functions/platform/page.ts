@@ -20,7 +20,15 @@ export type SignedInRequest = PageRequest & { readonly viewer: Viewer };
 /** A request by a member of the route's audience, with the seat that admitted them. */
 export type AuthorisedRequest = SignedInRequest & { readonly seat: PersonRole };
 
-type PageSpec =
+type PageSpec = PageAccess & {
+  /**
+   * Prefetches the items that the page last read for this visitor. Not for a handler that must read
+   * an item after something else, such as a version after the rows that it covers.
+   */
+  readonly usesReadHints?: true;
+};
+
+type PageAccess =
   | {
       readonly name: string;
       readonly for: "everyone";
@@ -70,6 +78,7 @@ export const page = (spec: PageSpec): HttpHandler =>
   httpHandler({
     name: spec.name,
     middlewares: middlewaresFor(spec),
+    usesReadHints: spec.usesReadHints,
     run: async (event) => confirmDraftSent(requestOf(event).form, await runPage(spec, event)),
   });
 

@@ -158,5 +158,6 @@ const showRecordedAnswer = async (
 export const handler = page({
   name: "review-dossier",
   for: "link",
+  usesReadHints: true,
   run: inject(dependencies, reviewDossier),
 });

@@ -213,6 +213,7 @@ const requireWriterSeat = async (
 export const handler = page({
   name: "start-nomination",
   for: audiences.dossierAuthors,
+  usesReadHints: true,
   prefetch: async ({ form, query }) => {
     const seasonId = form.get("season") ?? query.get("season");
     return seasonId === null ? undefined : providers.registry.get().findSeason(seasonId);

@@ -114,6 +114,7 @@ const showSummary = async (
 export const handler = page({
   name: "submit-nomination",
   for: audiences.dossierReaders,
+  usesReadHints: true,
   prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(
     [

@@ -25,6 +25,8 @@ type Route = {
   readonly errors?: ErrorFormat;
   /** Run in this order before `run`. */
   readonly middlewares?: RouteMiddleware[];
+  /** See `PageSpec`. */
+  readonly usesReadHints?: boolean | undefined;
   readonly run: (event: RouteEvent) => Reply | Promise<Reply>;
 };
 
@@ -40,7 +42,7 @@ const timeoutMarginMs = 400;
  * times out too, and the redirect to sign in still gets its headers and its log entry.
  */
 export const httpHandler = (route: Route): HttpHandler => {
-  const { name, errors = "negotiated", middlewares = [], run } = route;
+  const { name, errors = "negotiated", middlewares = [], usesReadHints = false, run } = route;
 
   const inner = middy<RouteEvent, Reply>({ timeoutEarlyInMillis: 0 })
     .use(middlewares)
@@ -57,8 +59,9 @@ export const httpHandler = (route: Route): HttpHandler => {
     .use(policyHeaders())
     .use(mapErrors(errors))
     .handler(async (event: APIGatewayProxyEventV2, context: Context) => {
-      const reply = await withRequestCache(() =>
-        withReadHints(describeVisit(event), () => inner(event, context)),
+      const respond = () => inner(event, context);
+      const reply = await withRequestCache(
+        usesReadHints ? () => withReadHints(describeVisit(event), respond) : respond,
       );
       const wantsJson = prefersJson(event.headers["accept"]);
       return toHttpResponse(wantsJson ? toApiReply(reply) : reply, event);

@@ -31,8 +31,12 @@ async function follow(name: string): Promise<string> {
   return row ? follow(row.next) : name;
 }
 
-function aRoute(path: string, read: () => Promise<string>) {
-  const handler = httpHandler({ name: "hinted", run: async () => seeOther(`/${await read()}`) });
+function aRoute(path: string, read: () => Promise<string>, usesReadHints = true) {
+  const handler = httpHandler({
+    name: "hinted",
+    usesReadHints,
+    run: async () => seeOther(`/${await read()}`),
+  });
   return async (method: string, cookie = "session=lan") => {
     let found;
     const { requests, items } = await meter.measure(async () => {
@@ -50,6 +54,13 @@ it("reads in one request what the same visitor's page read in three", async () =
   expect(await send("POST")).toEqual({ found: "/a3", requests: 1, items: 2 });
   expect(await send("GET")).toEqual({ found: "/a3", requests: 1, items: 2 });
   expect(await send("POST", "session=hoa")).toMatchObject({ requests: 3 });
+});
+
+it("keeps the order of reads in a route that does not ask for hints", async () => {
+  await Promise.all([point("g1", "g2"), point("g2", "g3")]);
+  const send = aRoute("/g", () => follow("g1"), false);
+  await send("GET");
+  expect(await send("GET")).toMatchObject({ requests: 3 });
 });
 
 it("returns what is stored now, and forgets the items that the page no longer reads", async () => {
