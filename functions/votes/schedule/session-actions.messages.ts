@@ -203,7 +203,7 @@ export const sessionActionMessages = defineMessages({
       refused: {
         voted: {
           title: "A ballot has been cast, so a member of the session cannot cancel it",
-          next: "This prevents anyone from cancelling a session to avoid its result. Only someone on the appraisal desk who has no vote in the session can cancel it now. Please tell the desk why it should be cancelled. The session continues.",
+          next: "This prevents anyone from cancelling a session to avoid its result. Only someone on the appraisal desk who has no vote in the session can cancel it now. Please tell the desk why it should be cancelled. A bloc's vote is cancelled by its provincial alliance. The session continues.",
         },
         again: {
           title: "A ballot has been cast, so this vote cannot be cancelled a second time",

@@ -16,7 +16,8 @@ export function findCancelRestriction(
   session: Session,
   personId: string,
 ): CancelRestriction | undefined {
+  // First, because the other refusal sends a voter to the desk, which could not cancel either.
+  if (session.cancelledBefore) return "again";
   const voters = roundVoters(withCurrentHolders(session), 1);
-  if (voters.some((voter) => voter.personId === personId)) return "voted";
-  return session.cancelledBefore ? "again" : undefined;
+  return voters.some((voter) => voter.personId === personId) ? "voted" : undefined;
 }

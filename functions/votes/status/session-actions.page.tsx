@@ -1,6 +1,7 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { Fold } from "../../platform/components/fold.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { sessionActionMessages } from "../schedule/session-actions.messages.ts";
@@ -93,7 +94,11 @@ export const SessionActions = ({
           hint: messages[action].hint,
         }))}
       />
-      {refusal && <p class="hint">{`${refusal.title}. ${refusal.next}`}</p>}
+      {refusal && (
+        <Fold title={refusal.title}>
+          <p>{refusal.next}</p>
+        </Fold>
+      )}
     </section>
   );
 };

@@ -206,6 +206,10 @@ describe("ending a session early", () => {
       409,
       expect.stringContaining("không hủy thêm lần nữa được"),
     ]);
+    const asVoter = { ...(await requestAs("an-lam-dong")), params: { id: anId("s", 2) } };
+    expect(String((await cancelSessionRoute(deps, asVoter)).body)).toContain(
+      "không hủy thêm lần nữa được",
+    );
     expect((await deps.loadSession(2)).state).toBe("open");
   });
 
