@@ -10,6 +10,7 @@ export const operationMessages = defineMessages({
     manyFailed: "Nhiều thư không tới nơi",
     manyFailedNext:
       "Các dòng bên dưới chỉ ghi những thư gần đây. Những người sau không nhận được thư, mới nhất trước:",
+    recipients: (count: number) => `${count} người nhận`,
     failed: "Thư không tới nơi vì hộp thư của người nhận",
     failures: {
       temporary: "hộp thư đầy hoặc máy chủ thư không trả lời; dịch vụ thư đã thôi gửi lại",
@@ -28,6 +29,7 @@ export const operationMessages = defineMessages({
     manyFailed: "Many emails were not delivered",
     manyFailedNext:
       "The rows below mention only the latest. These people did not receive theirs, newest first:",
+    recipients: (count: number) => `Recipients: ${count}`,
     failed: "Emails failed at the recipient's mailbox",
     failures: {
       temporary:

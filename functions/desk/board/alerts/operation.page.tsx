@@ -1,5 +1,6 @@
 import type { MailRecord } from "../../../../schemas/messaging/mail.ts";
 import type { SilentVote } from "../../../../schemas/runtime/operation.ts";
+import { Fold } from "../../../platform/components/fold.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { SilentVoteNotices } from "../../../votes/turnout/silence.page.tsx";
 import { PageLinks } from "../../../platform/components/page-links.tsx";
@@ -62,17 +63,28 @@ export const OperationNotices = (props: OperationWarnings) => {
       {failed && (
         <Notice kind="warning" title={messages.manyFailed}>
           <p>{messages.manyFailedNext}</p>
-          <p>{[...new Set(bounced)].join(", ")}</p>
+          <Recipients names={bounced} />
           <PageLinks next={failed.next} parameter="failed" label={messages.manyFailed} />
         </Notice>
       )}
       {delayed && (
         <Notice kind="warning" title={messages.delayed}>
           <p>{messages.delayedNext}</p>
-          <p>{[...new Set(delayed.items.map(({ name }) => name))].join(", ")}</p>
+          <Recipients names={delayed.items.map(({ name }) => name)} />
           <PageLinks next={delayed.next} parameter="delayed" label={messages.delayed} />
         </Notice>
       )}
     </>
+  );
+};
+
+/** Folded, because a hundred names would push the board two screens down on a phone. */
+const Recipients = ({ names }: { readonly names: readonly string[] }) => {
+  const { language } = usePageContext();
+  const distinct = [...new Set(names)];
+  return (
+    <Fold title={operationMessages[language].recipients(distinct.length)}>
+      <p>{distinct.join(", ")}</p>
+    </Fold>
   );
 };
