@@ -9,5 +9,6 @@ export const HeadBasics = ({ title }: { readonly title: string }) => (
     <meta name="robots" content="noindex" />
     <title>{title}</title>
     <link rel="stylesheet" href={assetPaths.stylesheet} />
+    <link rel="icon" href={assetPaths.icon} type="image/svg+xml" />
   </>
 );

@@ -36,7 +36,6 @@ export const Layout = ({ title, width = "reading", script, refresh, children }: 
           type="font/woff2"
           crossorigin=""
         />
-        <link rel="icon" href={assetPaths.icon} type="image/svg+xml" />
         {script && <script src={assetPaths[script]} defer></script>}
         {postedForm && <script src={assetPaths.back} defer></script>}
         <DraftScript />
