@@ -42,8 +42,8 @@ export const linkProblemMessages = defineMessages({
         next: "Đường dẫn này gắn với bản cũ. Hãy mở thư mới nhất để xem và trả lời theo bản mới.",
       },
       "role-passed": {
-        title: "Vai trò này đã được chuyển cho người khác",
-        next: "Người đang giữ vai trò sẽ trả lời. Ông/bà không cần làm gì thêm.",
+        title: "Ông/bà không còn giữ vai trò này",
+        next: "Vai trò đã kết thúc hoặc đã chuyển cho người khác. Ông/bà không cần làm gì thêm.",
       },
       superseded: {
         title: "Bước này đã kết thúc",
@@ -99,8 +99,8 @@ export const linkProblemMessages = defineMessages({
         next: "This link belongs to the old version. Open the latest email to review the new one.",
       },
       "role-passed": {
-        title: "This role has passed to someone else",
-        next: "The current holder will answer. There is nothing left for you to do.",
+        title: "You no longer hold this role",
+        next: "It has ended or passed to someone else. There is nothing left for you to do.",
       },
       superseded: {
         title: "This step is over",

@@ -115,7 +115,7 @@ describe("an earlier review link stops working, with an explanation, after", () 
     const old = await linkOf(reviewer, nomination);
     const successor = { name: "Kpă Thị Thay", email: "thay@lmhtx-gia-lai.example" };
     await handOver("lien-minh-htx-gia-lai", "p-duyet-gia-lai", successor);
-    await expectRevoked(old, nomination, "Vai trò này đã được chuyển cho người khác");
+    await expectRevoked(old, nomination, "Ông/bà không còn giữ vai trò này");
     const fresh = await linkOf(successor.email, nomination);
     expect((await postForm(fresh, { answer: "approve" })).status).toBe(303);
   });

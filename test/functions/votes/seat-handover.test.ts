@@ -110,7 +110,7 @@ describe("a seat handed over during an open session", () => {
     const old = await deps.ballotRoute(aBallotRequest(first, { step: "cast", ...agreeTo(2) }));
     expect([old.status, String(old.body)]).toEqual([
       410,
-      expect.stringContaining("Vai trò này đã được chuyển cho người khác"),
+      expect.stringContaining("Ông/bà không còn giữ vai trò này"),
     ]);
     expect((await castAs(binh, agreeTo(1, 2))).status).toBe(400);
     expect((await castAs(binh, agreeTo(2))).status).toBe(303);

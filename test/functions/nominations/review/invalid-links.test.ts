@@ -116,7 +116,7 @@ describe("a review link that is no longer valid", () => {
       event: { kind: "rejected", facts: {} },
     });
     const reply = await reviewDossier(isolated, aReviewRequest(former));
-    expect(titleOf(reply.body)).toBe("Vai trò này đã được chuyển cho người khác");
+    expect(titleOf(reply.body)).toBe("Ông/bà không còn giữ vai trò này");
     expect(String(reply.body)).not.toContain("Bí mật");
     await isolated.close();
   });

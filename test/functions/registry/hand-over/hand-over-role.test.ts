@@ -48,7 +48,7 @@ describe("handing a role over", () => {
     expect(await holderNames()).toEqual(["Y Mai"]);
     const staleReply = await reviewDossier(deps, aReviewRequest(old, { answer: "approve" }));
     expect(staleReply.status).toBe(410);
-    expect(String(staleReply.body)).toContain("Vai trò này đã được chuyển cho người khác");
+    expect(String(staleReply.body)).toContain("Ông/bà không còn giữ vai trò này");
     const next = mailsTo(mai.email);
     expect(next.map(({ kind }) => kind)).toEqual(["seat-changed", "daily"]);
     expect(next[1]?.subject, "this is her first request, not a reminder").not.toContain("Nhắc");

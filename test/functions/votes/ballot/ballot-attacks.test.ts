@@ -199,6 +199,6 @@ describe("a ballot link", () => {
     );
     const { status, body } = await deps.ballotRoute(aBallotRequest(token, fields()));
     expect(status).toBe(410);
-    expect(body).toContain("Vai trò này đã được chuyển cho người khác");
+    expect(body).toContain("Ông/bà không còn giữ vai trò này");
   });
 });
