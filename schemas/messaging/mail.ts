@@ -123,7 +123,7 @@ export const MailRecord = z.object({
   at: Instant,
   /**
    * `joined`: sent as part of a daily digest. `dropped`: never sent, because its action was no
-   * longer needed.
+   * longer needed, or because it had a secret and its one attempt failed.
    */
   state: z.enum(["pending", "sent", "joined", "bounced", "dropped"]),
   waiting: Mail.optional(),

@@ -392,6 +392,35 @@ describe("the mailer, when it cannot send", () => {
   });
 });
 
+describe("an email with a secret", () => {
+  const monday = () => "2022-10-10T01:00:00.000Z";
+
+  it("is recorded as dropped by the sweep if its function ended before the outcome", async () => {
+    const table = dynamoWorkTable(stores.tableName);
+    let writes = 0;
+    const failsAfterFirstWrite = (items: readonly TableWrite[]) =>
+      (writes += 1) > 1 ? Promise.reject(new Unavailable("DynamoDB")) : table.write(items);
+    const interrupted = sesMailer(
+      { ...table, write: failsAfterFirstWrite },
+      {
+        clock: { now: monday },
+        random: systemRandom,
+        stamp: signLink,
+        operation: operationOf("original"),
+      },
+      { from: "Suy Tôn <suy-ton@vca.example>", helpLine: "024" },
+    );
+    const code = aMail("interrupted-code", { email: "interrupted@kon-tum.example" });
+    await expect(interrupted.sendSecret(code, "123456")).rejects.toThrow(Unavailable);
+
+    await mailerAt(() => "2022-10-10T01:01:00.000Z").retryPending(keepUnchanged);
+    expect((await recordOf(code.id))?.state).toBe("pending");
+    await mailerAt(() => "2022-10-10T01:15:00.000Z").retryPending(keepUnchanged);
+    expect((await recordOf(code.id))?.state).toBe("dropped");
+    expect(await deliveredSubjects(code.to.email)).toHaveLength(1);
+  });
+});
+
 describe("an emailed link", () => {
   const mailWithLink = (id: string, occasion = 1, subjectId = "n-0000000000000001"): Mail => ({
     ...aMail(id, { email: `${id}@kon-tum.example` }),

@@ -16,6 +16,8 @@ export const fakeOutbox = (
   const mails: Mail[] = [];
   const sentAt = new Map<string, string>();
   const bounced = new Set<string>();
+  /** Emails with a secret whose only attempt failed. */
+  const dropped = new Map<string, Mail>();
   /** Ids of emails that count as already sent, and so are not sent again. */
   const sentBefore = new Set<string>();
   const started: { id: string; seconds: number }[] = [];
@@ -46,13 +48,18 @@ export const fakeOutbox = (
       return true;
     },
     sendSecret: (mail, secret) => {
-      if (!engine.mails || engine.isHeld) return Promise.resolve(false);
+      if (engine.isHeld) return Promise.resolve(false);
+      if (!engine.mails) {
+        dropped.set(mail.id, mail);
+        return Promise.resolve(false);
+      }
+      dropped.delete(mail.id);
       mails.push(insertMailSecret(mail, secret));
       return Promise.resolve(true);
     },
     isHeld: () => Promise.resolve(engine.isHeld),
     retryPending: () => Promise.resolve(0),
-    has: (id) => Promise.resolve(mails.some((mail) => mail.id === id)),
+    has: (id) => Promise.resolve(dropped.has(id) || mails.some((mail) => mail.id === id)),
   };
   const recordOf = (mail: Mail) => ({
     id: mail.id,
@@ -90,7 +97,13 @@ export const fakeOutbox = (
     // This fake never holds emails back.
     listHeldForDigest: () => Promise.resolve([]),
     listDigestRecipients: () => Promise.resolve([]),
-    findMany: (ids) => Promise.resolve(mails.filter(({ id }) => ids.includes(id)).map(recordOf)),
+    findMany: (ids) => {
+      const records = [
+        ...mails.map(recordOf),
+        ...[...dropped.values()].map((mail) => ({ ...recordOf(mail), state: "dropped" as const })),
+      ];
+      return Promise.resolve(records.filter(({ id }) => ids.includes(id)));
+    },
     markBounced: (id) => {
       bounced.add(id);
       const mail = mails.find((other) => other.id === id);

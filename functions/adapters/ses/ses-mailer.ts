@@ -77,12 +77,10 @@ export const sesMailer = (
 
   /** Records an email's final state, unless a bounce or another send was recorded first. */
   const recordOutcome = async (
-    mail: Mail,
-    at: string,
+    { waiting: _waiting, ...record }: MailRecord,
     outcome: Partial<MailRecord>,
     extraWrites: TableWrite[] = [],
   ) => {
-    const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, at);
     try {
       await table.write([
         { put: buildMailItem({ ...record, ...outcome }), when: { state: "pending" } },
@@ -100,13 +98,14 @@ export const sesMailer = (
     // The sweep sends it when it is due, if it is still needed.
     if (mail.notBefore !== undefined && mail.notBefore > clock.now()) return true;
     if (clock.now() < pausedUntil || !(await isLive())) return false;
+    const record = buildPendingMailRecord(mail, at);
     const prepared = await issueMailLink(table, deps, mail, at);
     if (!prepared) {
-      await recordOutcome(mail, at, { state: "dropped" });
+      await recordOutcome(record, { state: "dropped" });
       return true;
     }
     if (!(await sendViaSes(prepared.mail))) return false;
-    await recordOutcome(mail, at, { state: "sent", sentAt: clock.now() }, prepared.revocations);
+    await recordOutcome(record, { state: "sent", sentAt: clock.now() }, prepared.revocations);
     return true;
   };
 
@@ -157,13 +156,11 @@ export const sesMailer = (
 
     sendSecret: async (mail, secret) => {
       if (!(await isLive())) return false;
-      const at = clock.now();
-      const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, at);
+      const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, clock.now());
       await table.write([{ put: buildMailItem(record) }]);
       const sent = await sendViaSes(insertMailSecret(mail, secret));
       await recordOutcome(
-        mail,
-        at,
+        record,
         sent ? { state: "sent", sentAt: clock.now() } : { state: "dropped" },
       );
       return sent;
@@ -187,8 +184,14 @@ export const sesMailer = (
       const waiting = rows.flatMap(parseMailRecord).filter(({ at }) => at <= clock.now());
       const waitingByPerson = Map.groupBy(waiting, ({ personId }) => personId);
       const sendAgain = async ({ id, at, personId }: MailRecord): Promise<boolean> => {
-        const { state, waiting: mail } = (await find(id)) ?? {}; // The index is eventually consistent.
-        if (state !== "pending" || !mail) return true;
+        const record = await find(id); // The index is eventually consistent.
+        if (record?.state !== "pending") return true;
+        const { waiting: mail } = record;
+        if (!mail) {
+          // Its function ended while sending a secret, which is never stored.
+          await recordOutcome(record, { state: "dropped" });
+          return true;
+        }
         const current = waitingByPerson
           .get(personId)
           ?.some((queued) => supersedes(queued, mail, at))
@@ -198,7 +201,7 @@ export const sesMailer = (
         const isExpired =
           (mail.link?.expires ?? addSeconds(triedSince, retryWindowSeconds)) <= clock.now();
         if (current && !isExpired) return deliver(current, at);
-        await recordOutcome(mail, at, { state: current ? "bounced" : "dropped" });
+        await recordOutcome(record, { state: current ? "bounced" : "dropped" });
         return true;
       };
       const due = waiting.filter(

@@ -40,6 +40,7 @@ const dependencies = [
   providers.executions,
   providers.links,
   providers.mailer,
+  providers.mailRecords,
   providers.publicUrl,
   providers.registry,
   providers.seating,
@@ -97,7 +98,12 @@ const receiptRecipient = (voter: Voter, mandate: Mandate | undefined): Voter =>
  * never shows the receipt, since it reveals the choices.
  */
 async function resendReceipt(
-  { clock, mailer, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl">,
+  {
+    clock,
+    mailer,
+    mailRecords,
+    publicUrl,
+  }: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl">,
   session: Session,
   to: Voter,
   receipt: string,
@@ -105,7 +111,9 @@ async function resendReceipt(
   const hour = clock.now().slice(0, 13).replace("T", "-");
   const mail = buildBallotReceiptMail(session, to, linkTokenPlaceholder, publicUrl);
   const resend = { ...mail, id: toMailId(`again-${hour}-${mail.id}`) };
-  return (await mailer.has(resend.id)) || mailer.sendSecret(resend, receipt);
+  const [earlier] = await mailRecords.findMany([resend.id]);
+  if (earlier && earlier.state !== "dropped") return true;
+  return mailer.sendSecret(resend, receipt);
 }
 
 type FormProps = Partial<Pick<Parameters<typeof BallotPage>[0], "form" | "notOffered">>;

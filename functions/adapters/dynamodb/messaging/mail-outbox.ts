@@ -26,15 +26,16 @@ export const buildPendingMailRecord = (mail: Mail, at: Instant): MailRecord => (
  */
 export const buildMailItem = (record: MailRecord) => {
   const about = record.about.length === 1 ? record.about[0] : undefined;
+  const mayWait = record.waiting?.mayWait ?? false;
   return {
     ...keys.mail(record.id),
     ...(about !== undefined && {
       placePK: indexPartitions.placeOfMailAbout(about),
       placeSK: `${record.at}#${record.id}`,
     }),
-    ...(record.waiting && {
-      duePK: indexPartitions.dueOf(record.waiting.mayWait ? "NEWS" : "MAILS"),
-      dueSK: `${record.waiting.mayWait ? `${record.personId}#` : ""}${record.at}#${record.id}`,
+    ...(record.state === "pending" && {
+      duePK: indexPartitions.dueOf(mayWait ? "NEWS" : "MAILS"),
+      dueSK: `${mayWait ? `${record.personId}#` : ""}${record.at}#${record.id}`,
     }),
     ...(record.state === "bounced" &&
       !record.madeGood && {

@@ -1,5 +1,6 @@
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { castBallot } from "../../../../functions/votes/ballot/cast-ballot.ts";
@@ -144,6 +145,23 @@ describe("posting a ballot", () => {
     expect(mail?.["state"]?.S).toBe("pending");
     expect(mail?.["waiting"]?.M?.["text"]?.S).toContain("mở lại đường dẫn bỏ phiếu");
     expect(JSON.stringify(storedItems)).not.toContain(receipt);
+  });
+
+  it("tries the receipt again within the hour if resending it failed", async () => {
+    const token = deps.ballotToken("an-lam-dong");
+    const nextHour = { ...deps, clock: { now: () => addSeconds(deps.clock.now(), 3_600) } };
+    const resend = async () =>
+      (await castBallot(nextHour, aBallotRequest(token, { step: "receipt" }))).headers?.[
+        "location"
+      ];
+    const before = deps.mails.length;
+    deps.engine.mails = false;
+    const duringOutage = [await resend(), await resend()];
+    deps.engine.mails = true;
+    expect([...duringOutage, await resend()]).toEqual(
+      ["failed", "failed", "sent"].map((status) => `/ballot/${token}?receipt=${status}`),
+    );
+    expect(deps.mails).toHaveLength(before + 1);
   });
 
   it("keeps the first ballot when the same link posts again", async () => {
