@@ -60,10 +60,13 @@ const diffRows = async (
   const unitIds = new Set(expected.map(({ organisationId }) => organisationId).filter(Boolean));
   const byUnit = (await mapInBatches([...unitIds], deps.registry.listPastAwards)).flat();
   const claimed = [...byYear, ...byUnit].filter(({ decidedHere }) => decidedHere === true);
-  const unfounded = await mapInBatches(claimed, async (row) => {
-    const cited = parseCitedDecision(row);
+  // By decision and not by row, so that the decisions are read together.
+  const byCitation = Map.groupBy(claimed, ({ citation }) => citation);
+  const unfounded = await mapInBatches([...byCitation.values()], async (rows) => {
+    const cited = rows[0] && parseCitedDecision(rows[0]);
     const granted = cited && (await loadGrants(cited));
-    return granted && (granted.isUnread || granted.facts.has(rowFacts(row))) ? [] : [row];
+    if (!granted) return rows;
+    return granted.isUnread ? [] : rows.filter((row) => !granted.facts.has(rowFacts(row)));
   });
   // One name has one row per award and year, which cites the later of two decisions.
   const missing = expected.filter((signed) => !byUnit.some((row) => holdsAward(row, signed)));
