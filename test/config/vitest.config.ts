@@ -103,6 +103,12 @@ const common = {
     setupFiles: ["test/config/route-output.ts", "test/config/restore-globals.ts"],
     hookTimeout: 120_000,
     maxWorkers: 2,
+    // Workers run whole hosts. Fewer collections save about 5% of their CPU time.
+    execArgv: [
+      "--min-semi-space-size=64",
+      "--max-semi-space-size=64",
+      "--heap-growing-percent=200",
+    ],
     expect: { poll: { timeout: 60_000 } },
   },
 } satisfies ViteUserConfig;
