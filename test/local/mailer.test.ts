@@ -17,7 +17,7 @@ import { buildOutboxWrites } from "../../functions/adapters/dynamodb/messaging/m
 import { sesMailer } from "../../functions/adapters/ses/ses-mailer.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
 import type { TableWrite } from "../../functions/adapters/dynamodb/table-writes.ts";
-import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
+import { dynamoWorkTable, type WorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
 import { keys } from "../../functions/adapters/dynamodb/keys.ts";
 import { Unavailable } from "../../functions/platform/pure/errors.ts";
 import type { Mailer } from "../../functions/ports/mail.ts";
@@ -85,9 +85,9 @@ const operationOf = (installation: string) =>
   dynamoOperation(dynamoWorkTable(stores.tableName), installation);
 
 /** Creates a separate instance of the product's mailer with its own clock. */
-const mailerAt = (now: () => string, installation = "original") =>
+const mailerAt = (now: () => string, installation = "original", table: Partial<WorkTable> = {}) =>
   sesMailer(
-    dynamoWorkTable(stores.tableName),
+    { ...dynamoWorkTable(stores.tableName), ...table },
     { clock: { now }, random: systemRandom, stamp: signLink, operation: operationOf(installation) },
     { from: "Suy Tôn <suy-ton@vca.example>", helpLine: "024" },
   );
@@ -154,6 +154,22 @@ describe("the mailer", () => {
     expect(await retryBefore("2022-10-10T01:00:15.000Z")).toBe(1);
     expect(await deliveredSubjects(email)).toEqual(["Biên nhận"]);
     expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
+  });
+
+  it("records a digest and the emails that it includes in one write", async () => {
+    const to = { email: "bao@kon-tum.example", personId: "bao" };
+    await mailer.send({ ...aMail("news-for-bao", to), mayWait: true });
+    const table = dynamoWorkTable(stores.tableName);
+    const writtenStates: unknown[][] = [];
+    const write = (items: readonly TableWrite[]) => {
+      writtenStates.push(items.map((item) => "put" in item && item.put["state"]));
+      return table.write(items);
+    };
+    await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", { write }).sendDigest(
+      await dynamoMailRecords(table).listHeldForDigest("bao"),
+      { ...aMail("daily-bao-20221010", to), kind: "daily" },
+    );
+    expect(writtenStates).toEqual([["pending"], ["sent", "joined"]]);
   });
 
   it("holds non-urgent emails for the daily digest", async () => {
@@ -400,16 +416,7 @@ describe("an email with a secret", () => {
     let writes = 0;
     const failsAfterFirstWrite = (items: readonly TableWrite[]) =>
       (writes += 1) > 1 ? Promise.reject(new Unavailable("DynamoDB")) : table.write(items);
-    const interrupted = sesMailer(
-      { ...table, write: failsAfterFirstWrite },
-      {
-        clock: { now: monday },
-        random: systemRandom,
-        stamp: signLink,
-        operation: operationOf("original"),
-      },
-      { from: "Suy Tôn <suy-ton@vca.example>", helpLine: "024" },
-    );
+    const interrupted = mailerAt(monday, "original", { write: failsAfterFirstWrite });
     const code = aMail("interrupted-code", { email: "interrupted@kon-tum.example" });
     await expect(interrupted.sendSecret(code, "123456")).rejects.toThrow(Unavailable);
 

@@ -92,8 +92,15 @@ export const sesMailer = (
     }
   };
 
-  /** Tries to deliver a queued email. Returns false if it needs a retry. */
-  const deliver = async (mail: Mail, at: string): Promise<boolean> => {
+  /**
+   * Tries to deliver a queued email. Returns false if it needs a retry. The `held` emails of a
+   * digest stay queued until it is sent, since the next day's digest may replace it.
+   */
+  const deliver = async (
+    mail: Mail,
+    at: string,
+    held: readonly MailRecord[] = [],
+  ): Promise<boolean> => {
     if (mail.mayWait) return true;
     // The sweep sends it when it is due, if it is still needed.
     if (mail.notBefore !== undefined && mail.notBefore > clock.now()) return true;
@@ -105,7 +112,11 @@ export const sesMailer = (
       return true;
     }
     if (!(await sendViaSes(prepared.mail))) return false;
-    await recordOutcome(record, { state: "sent", sentAt: clock.now() }, prepared.revocations);
+    const sentAt = clock.now();
+    const joined = held.map(({ waiting: _waiting, ...fields }) => ({
+      put: buildMailItem({ ...fields, state: "joined", sentAt }),
+    }));
+    await recordOutcome(record, { state: "sent", sentAt }, [...prepared.revocations, ...joined]);
     return true;
   };
 
@@ -139,15 +150,7 @@ export const sesMailer = (
         await table.write([
           { put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" },
         ]);
-        // Held emails stay queued until the digest is sent, since the next day's digest may replace
-        // it.
-        if (!(await deliver(mail, at)) || held.length === 0) return;
-        await table.write(
-          held.map(({ waiting: _waiting, ...record }): TableWrite => ({
-            put: buildMailItem({ ...record, state: "joined", sentAt: clock.now() }),
-            when: { state: "pending" },
-          })),
-        );
+        await deliver(mail, at, held);
       } catch (error) {
         // A concurrent invocation already sent it.
         if (!(error instanceof StaleWrite)) throw error;

@@ -26,7 +26,7 @@ const RecipientRow = MailRecord.pick({ personId: true });
 /** Kept low because queued records include the email body. */
 const maxQueuedMails = 50;
 const undeliveredPerPage = 100;
-/** Held emails are marked as delivered in one transaction, which limits their number. */
+/** One transaction of 100 items marks them, their digest and the links that it replaces. */
 const maxHeldMails = 90;
 
 export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
