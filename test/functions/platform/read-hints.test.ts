@@ -76,6 +76,7 @@ it("does not return a prefetched item after the request has changed it", async (
   await point("c1", "before");
   let isSending = false;
   const send = aRoute("/c", async () => {
+    await follow("c1");
     if (isSending) await point("c1", "after");
     return follow("c1");
   });
