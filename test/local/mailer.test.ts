@@ -7,7 +7,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { dynamoLinks } from "../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
+import {
+  dynamoLinks,
+  storeLink,
+} from "../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
 import { dynamoMailRecords } from "../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import {
   kmsRecordVerifierLoader,
@@ -461,6 +464,23 @@ describe("an emailed link", () => {
       "resent",
       undefined,
     ]);
+  });
+
+  it("is recorded as sent although more links are to be revoked than a transaction holds", async () => {
+    const kept = mailWithLink("many-links", 1, "n-0000000000000009");
+    const table = dynamoWorkTable(stores.tableName);
+    const issuer = {
+      clock: { now: () => "2022-10-09T01:00:00.000Z" },
+      random: systemRandom,
+      stamp: signLink,
+    };
+    await Promise.all(Array.from({ length: 100 }, () => storeLink(table, issuer, kept.link!)));
+    const countWorking = async () =>
+      (await linkStore().listUnrevoked("n-0000000000000009", "question")).length;
+    await mailer.send(kept);
+    expect([(await recordOf(kept.id))?.state, await countWorking()]).toEqual(["sent", 2]);
+    await mailer.send({ ...kept, id: "many-links-again" });
+    expect(await countWorking()).toBe(1);
   });
 
   it("drops a delayed email whose link was already replaced", async () => {

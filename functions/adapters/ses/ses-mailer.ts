@@ -15,7 +15,7 @@ import { indexPartitions } from "../dynamodb/index-partitions.ts";
 import { keys } from "../dynamodb/keys.ts";
 import { buildMailItem, buildPendingMailRecord } from "../dynamodb/messaging/mail-outbox.ts";
 import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
-import type { TableWrite } from "../dynamodb/table-writes.ts";
+import { maxTransactionItems, type TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
 import type { SenderSettings } from "./ses-sender.ts";
 
@@ -116,7 +116,9 @@ export const sesMailer = (
     const joined = held.map(({ waiting: _waiting, ...fields }) => ({
       put: buildMailItem({ ...fields, state: "joined", sentAt }),
     }));
-    await recordOutcome(record, { state: "sent", sentAt }, [...prepared.revocations, ...joined]);
+    // Links that do not fit in the transaction are revoked by the next email.
+    const extraWrites = [...joined, ...prepared.revocations].slice(0, maxTransactionItems - 1);
+    await recordOutcome(record, { state: "sent", sentAt }, extraWrites);
     return true;
   };
 
