@@ -16,6 +16,7 @@ export const formMessages = defineMessages({
     atMost: (label: string, max: string) => `“${label}” không được quá ${max}`,
     dateHint: "Ngày/tháng/năm, ví dụ: 16/10/2022",
     date: (label: string) => `Ghi “${label}” là một ngày có thật, ví dụ: 16/10/2022`,
+    time: (label: string) => `Ghi “${label}” là một giờ trong ngày, ví dụ: 17:00`,
     email: "Ghi một địa chỉ thư, không có dấu tiếng Việt, ví dụ: hoa@htx.vn",
     phone: "Ghi một số điện thoại, kèm mã vùng nếu là máy bàn, ví dụ: 0912 345 678",
     didYouMean: (text: string, readings: readonly string[]) =>
@@ -59,6 +60,7 @@ export const formMessages = defineMessages({
     atMost: (label, max) => `“${label}” must be at most ${max}`,
     dateHint: "Day/month/year, for example: 16/10/2022",
     date: (label) => `Enter “${label}” as a real date, for example: 16/10/2022`,
+    time: (label) => `Enter “${label}” as a time of day, for example: 17:00`,
     email: "Enter one email address, without accents, for example: hoa@htx.vn",
     phone: "Enter one phone number, with the area code of a landline, for example: 0912 345 678",
     didYouMean: (text, readings) =>

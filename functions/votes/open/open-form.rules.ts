@@ -28,8 +28,6 @@ export const openSessionForm = (
   electorate: readonly Voter[] = [],
 ) => {
   const messages = openingMessages[language].form;
-  const opensError = messages.errors["opens-unreadable"]();
-  const closesError = messages.errors["date-unreadable"]();
   const prose = (name: "agenda" | "keptReason" | "note", maxChars: number, rows: number) =>
     field.optional(
       field.prose({
@@ -63,18 +61,18 @@ export const openSessionForm = (
         dayField(language, {
           label: messages.opensDate,
           hint: messages.opensDateHint,
-          error: opensError,
+          error: messages.errors["opens-unreadable"](),
         }),
       ),
       opensTime: field.optional(
-        timeField({ label: messages.opensTime, hint: messages.opensTimeHint, error: opensError }),
+        timeField(language, { label: messages.opensTime, hint: messages.opensTimeHint }),
       ),
       date: dayField(language, {
         label: messages.date,
         hint: messages.dateHint,
-        error: closesError,
+        error: messages.errors["date-unreadable"](),
       }),
-      time: timeField({ label: messages.time, hint: messages.timeHint, error: closesError }),
+      time: timeField(language, { label: messages.time, hint: messages.timeHint }),
       note: prose("note", 2000, 6),
       agenda: prose("agenda", 2 * maxAgendaLines * maxAgendaLineLength, 4),
       ...meetingFields(language, electorate),

@@ -22,15 +22,13 @@ export const readTime = (text: string): string | undefined => {
 };
 
 /** A time of day, as `17:00`. */
-export const timeField = (
-  texts: FieldTexts & { readonly error: string },
-): FieldDefinition<string> => ({
+export const timeField = (language: Language, texts: FieldTexts): FieldDefinition<string> => ({
   control: { ...texts, kind: "text", width: "short" },
   read: (input, name) => {
     const text = (input.get(name) ?? "").trim();
     const value = readTime(text);
     return value === undefined
-      ? { error: texts.error, isEmpty: text === "" }
+      ? { error: formMessages[language].time(texts.label), isEmpty: text === "" }
       : { value, ...(value !== text && { understood: value }) };
   },
 });

@@ -25,12 +25,11 @@ export const cancelSessionForm = (language: Language) => {
 /** The form that extends a session. `from` is the closing time that the form showed. */
 export const extendSessionForm = (language: Language, from: Instant, opensAt: Instant) => {
   const { extend } = sessionActionMessages[language];
-  const error = extend.errors["date-unreadable"];
   return defineForm(
     language,
     {
-      date: field.date({ label: extend.date, error }),
-      time: timeField({ label: extend.time, hint: extend.timeHint, error }),
+      date: field.date({ label: extend.date, error: extend.errors["date-unreadable"] }),
+      time: timeField(language, { label: extend.time, hint: extend.timeHint }),
     },
     ({ date = "", time = "" }) => {
       const to = parseVietnamDateTime(date, time);

@@ -108,7 +108,11 @@ describe("the form that opens a session", () => {
       "Giờ đóng phải sau giờ mở",
     ],
     ["the agenda is too long", form({ agenda: "Một việc\n".repeat(21) }), "dài hơn 20 dòng"],
-    ["the time cannot be read", form({ time: "chiều" }), "Cần ngày và giờ đóng"],
+    [
+      "the time cannot be read",
+      form({ time: "chiều" }),
+      "Ghi “Giờ đóng phiên” là một giờ trong ngày",
+    ],
     ["it has no name", form({ title: "  " }), "Cần tên phiên"],
     ["a nomination is not awaiting the vote", form({}, [1, 9]), "không còn chờ bình xét"],
   ])("is redisplayed with the error and the input when %s", async (_when, fields, reason) => {
