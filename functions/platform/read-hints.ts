@@ -6,6 +6,7 @@ import { isReadingRecent, once } from "./request-cache.ts";
  * A page learns the keys of its items one batch after another. Sending its form, or loading it
  * again, needs mostly the same items, so a warm function remembers their keys and reads them all in
  * the first batch. A hint only chooses keys: every item is read fresh, into the request's cache.
+ * Hints change the order of reads, so a page must ask for them with `usesReadHints`.
  */
 
 /** The reads of one request, by the key of their item. */

@@ -4,7 +4,6 @@ import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { homeUsers } from "../browser/product-pages.ts";
 import { highestOf, type Figure } from "./figure.ts";
 import { startMeteredSeason } from "./metered-season.ts";
-import { openWithoutHints } from "../support/open-without-hints.ts";
 
 /** Measures each role's home page, with its session lookup, at 1,000 and 100,000 nominations. */
 export const measureHomePages = async (): Promise<Figure[]> => {
@@ -18,7 +17,7 @@ export const measureHomePages = async (): Promise<Figure[]> => {
       const browser = await signedInBrowser(season.url, email);
       const { status, html } = await browser.open("/");
       if (status !== 200) throw new Error(`The home page of the ${role} returned ${status}`);
-      const { requests } = await meter.measure(() => openWithoutHints(browser, "/"));
+      const { requests } = await meter.measure(() => browser.open("/"));
       const subject = `home page, ${role}, ${stored.toLocaleString("en")} nominations`;
       figures.push(
         { subject, figure: "table requests", value: requests, aim: 12, unit: "count" },

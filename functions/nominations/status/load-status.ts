@@ -4,7 +4,6 @@ import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { type Language } from "../../../schemas/primitives.ts";
-import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
@@ -28,6 +27,7 @@ import {
   buildNominationTimeline,
   isHistory,
   type NominationTimelineEntry,
+  type TimelineNames,
 } from "./timeline/timeline.rules.ts";
 
 type StatusDeps = Pick<
@@ -156,19 +156,13 @@ const loadRecentVersions = async (
   return found.filter((version) => version !== undefined);
 };
 
-/** The people and organisations named in a timeline. */
-type EventNames = {
-  readonly people: readonly Person[];
-  readonly organisations: readonly Organisation[];
-};
-
 /** Loads each person and organisation that the events refer to, once. */
 const loadEventNames =
   (registry: Pick<Registry, "findPeople" | "findOrganisations">) =>
   async (
     events: readonly NominationEvent[],
     alsoOrganisations: readonly string[],
-  ): Promise<EventNames> => {
+  ): Promise<TimelineNames> => {
     const personIds = new Set(
       events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : [])),
     );

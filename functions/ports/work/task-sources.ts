@@ -35,7 +35,7 @@ export type TaskSources = {
   /** Finds a session without its lists of voters and nominees. */
   readonly findSessionHead: (id: Id) => Promise<SessionHead | undefined>;
   readonly listSilentVotes: () => Promise<SilentVote[]>;
-  readonly findCampaignYear: (id: string) => Promise<CampaignYear | undefined>;
+  readonly findCampaignYearById: (id: string) => Promise<CampaignYear | undefined>;
   readonly findProposal: SeatChangeStore["find"];
   readonly findEarlierAward: (unitId: string, id: Id) => Promise<EarlierAward | undefined>;
   readonly listEarlierAwards: EarlierAwardStore["listByState"];

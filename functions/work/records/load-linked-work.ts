@@ -66,7 +66,7 @@ export async function loadWorkOfLink(
     return listWork("session", { session, voters: [{ email }], isDeputy }, now);
   }
   if (purpose === "pledge") {
-    const year = await taskSources.findCampaignYear(subjectId);
+    const year = await taskSources.findCampaignYearById(subjectId);
     if (!year) return [];
     const [pledge] = await registry.findPledges(year, [organisationId]);
     return listWork("pledge", { year, seat: { role, organisationId }, pledge }, now);

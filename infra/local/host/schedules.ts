@@ -40,7 +40,10 @@ const repeatEvery = (period: number, clock: VirtualClock, run: () => Promise<unk
   };
 };
 
-/** During a long clock advance, a function runs only daily at 07:00 Vietnam time, and at its last due time. */
+/**
+ * During a long clock advance, a function runs only daily at 07:00 Vietnam time, and at its last
+ * due time. An idle advance leaves out the daily runs too.
+ */
 function findNextRun(period: number, clock: VirtualClock): number {
   const now = clock.now();
   const { from, to, isIdle = false } = clock.currentAdvance() ?? { from: now, to: now };

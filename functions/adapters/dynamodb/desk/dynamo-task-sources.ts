@@ -83,7 +83,7 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
     findSessionHead: (id) => table.get(SessionHead, keys.session(id)),
     listSilentVotes: async () =>
       (await table.get(OperationStatus, keys.operation()))?.silentVotes ?? [],
-    findCampaignYear: (id) => table.get(CampaignYear, keys.campaignYear(id)),
+    findCampaignYearById: (id) => table.get(CampaignYear, keys.campaignYear(id)),
     findProposal: dynamoSeatChanges(table).find,
     findEarlierAward: (unitId, id) => table.get(EarlierAward, entryKeys.earlierAward(unitId, id)),
     listEarlierAwards: dynamoEarlierAwards(table, clock).listByState,
