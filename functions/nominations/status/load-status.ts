@@ -16,7 +16,11 @@ import { extractConsultations } from "../consultation/offices.rules.ts";
 import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
-import { findSignedPledge, findPledgeObstacles } from "../../campaigns/find-pledge.ts";
+import {
+  findSignedPledge,
+  findPledgeObstacles,
+  prefetchPledge,
+} from "../../campaigns/find-pledge.ts";
 import { extractQuestions } from "../consultation/questions.rules.ts";
 import { extractAnsweredObjections } from "../consultation/objections.rules.ts";
 import { loadScoringScale } from "../scoring/scoring-scale.ts";
@@ -87,6 +91,7 @@ export async function loadStatusOf(
     // Prefetched for the timeline, which names mostly these.
     registry.findPeople((nomination.participants ?? []).map(({ personId }) => personId)),
     registry.findOrganisations([nomination.allianceId, ...(holder ? [holder.organisationId] : [])]),
+    prefetchPledge(deps, nomination),
   ]);
   if (!season || !owner)
     throw new NotFound(
