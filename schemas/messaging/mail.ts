@@ -100,6 +100,8 @@ export const Mail = z.object({
   keepsLinks: z.literal(true).optional(),
   /** The email is only informational and has no link, so it is held for the daily digest. */
   mayWait: z.literal(true).optional(),
+  /** The held emails that a daily digest includes. They count as delivered once it is sent. */
+  heldIds: z.array(z.string()).optional(),
   /** The email is held until this time, and then sent only if its action is still outstanding. */
   notBefore: Instant.optional(),
 });

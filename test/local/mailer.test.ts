@@ -175,6 +175,18 @@ describe("the mailer", () => {
     expect(writtenStates).toEqual([["pending"], ["sent", "joined"]]);
   });
 
+  it("does not repeat held emails after the sweep has sent their digest", async () => {
+    const to = { email: "cuc@kon-tum.example", personId: "cuc" };
+    await mailer.send({ ...aMail("news-for-cuc", to), mayWait: true });
+    const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
+    const held = await records.listHeldForDigest("cuc");
+    const digest = { ...aMail("daily-cuc-20221010", to), kind: "daily" as const };
+    await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendDigest(held, digest));
+    expect(await mailerAt(() => "2022-10-10T01:15:00.000Z").retryPending(keepUnchanged)).toBe(1);
+    expect(await deliveredSubjects(to.email)).toHaveLength(1);
+    expect(await records.listHeldForDigest("cuc")).toEqual([]);
+  });
+
   it("holds non-urgent emails for the daily digest", async () => {
     const to = { email: "an@kon-tum.example", personId: "an" };
     const results = ["one", "two"].map((name) => ({

@@ -146,7 +146,8 @@ export const sesMailer = (
       await mapInBatches(mails, queueAndDeliver, 5);
     },
 
-    sendDigest: async (held, mail) => {
+    sendDigest: async (held, digest) => {
+      const mail = { ...digest, heldIds: held.map(({ id }) => id) };
       const at = clock.now();
       try {
         await table.write([
@@ -205,7 +206,10 @@ export const sesMailer = (
         const triedSince = at > liveSince ? at : liveSince;
         const isExpired =
           (mail.link?.expires ?? addSeconds(triedSince, retryWindowSeconds)) <= clock.now();
-        if (current && !isExpired) return deliver(current, at);
+        if (current && !isExpired) {
+          const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
+          return deliver(current, at, held);
+        }
         await recordOutcome(record, { state: current ? "bounced" : "dropped" });
         return true;
       };
