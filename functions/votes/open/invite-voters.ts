@@ -25,6 +25,7 @@ import { updateSeating, loadMandates, loadRoundElectorate } from "../seats/seats
 import { loadOverseerSeat } from "../session/find-session.ts";
 import { ballotInvitationMailId, listBallotRecipients } from "../session/session.mails.ts";
 import { listNoticeRecipients } from "../session/notice-recipients.rules.ts";
+import { loadSeatedMembers } from "../session/seated-members.ts";
 import { notifyDeferredNominations } from "../schedule/notify-deferred.ts";
 import { buildExtensionMail, buildUnreachedVotersMail } from "./invite-voters.mails.ts";
 import { logDowntimeExtension } from "../schedule/extend-for-downtime.ts";
@@ -149,12 +150,13 @@ const inviteVoter = async (
 
 /** Never reads the ballot box, so neither the recipients nor the text show who has voted. */
 const notifyExtension = async (
-  { mailer, publicUrl }: Pick<Deps, "mailer" | "publicUrl">,
+  { clock, mailer, publicUrl, registry }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
   deputies: readonly Mandate[],
   extension: RoundExtension & { readonly number: number },
 ): Promise<void> => {
-  const { members, successors } = listNoticeRecipients(session);
+  const members = await loadSeatedMembers({ clock, registry }, session);
+  const { successors } = listNoticeRecipients(session);
   const ballot = { ballot: ballotUrlTemplate(publicUrl) };
   const sessionPage = { session: `${publicUrl}${routes.session(session.id)}` };
   const mails = [

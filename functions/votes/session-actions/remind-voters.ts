@@ -26,7 +26,7 @@ import {
   buildSuccessorReminderMails,
 } from "../turnout/ballot-reminder.mails.ts";
 import { countRoundReminders } from "../turnout/count-reminders.ts";
-import { listNoticeRecipients } from "../session/notice-recipients.rules.ts";
+import { loadSeatedMembers } from "../session/seated-members.ts";
 import {
   type ReminderOffer,
   RemindVotersPage,
@@ -144,7 +144,7 @@ export async function remindVoters(
   }
   const unreached = await resendInvitations(deps, session, number);
   if (reminder.invitationsOnly) return "invited";
-  const toRemind = listNoticeRecipients(session).members.filter(
+  const toRemind = (await loadSeatedMembers(deps, session)).filter(
     ({ personId }) => !unreached.has(personId),
   );
   await mapInBatches(toRemind, (voter) => remindVoter(deps, session, voter, number), 5);

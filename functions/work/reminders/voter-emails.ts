@@ -10,7 +10,7 @@ import {
   automaticReminderOccasion,
   countRoundReminders,
 } from "../../votes/turnout/count-reminders.ts";
-import { listNoticeRecipients } from "../../votes/session/notice-recipients.rules.ts";
+import { loadSeatedMembers } from "../../votes/session/seated-members.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
 
@@ -32,12 +32,12 @@ export async function remindVoters(
 }
 
 const buildReminders = async (
-  { links, mailRecords, publicUrl, registry }: ReminderDeps,
+  { clock, links, mailRecords, publicUrl, registry }: ReminderDeps,
   session: Session,
   occasion: string,
 ): Promise<Mail[]> => {
   const { id, round } = session;
-  const { members } = listNoticeRecipients(session);
+  const members = await loadSeatedMembers({ clock, registry }, session);
   const [people, ballotLinks, records] = await Promise.all([
     registry.findPeople(members.map(({ personId }) => personId)),
     links.listUnrevoked(id, "ballot"),

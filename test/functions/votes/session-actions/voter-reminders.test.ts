@@ -50,6 +50,22 @@ it("sends three reminders in all, by hand or automatically, and then says so", a
   expect(mailsTo("an-dak-lak", "ballot-reminder")).toHaveLength(3);
 });
 
+it("sends no reminder or extension notice to a member whose seat has ended", async () => {
+  const [seat] = await deps.registry.listSeatsByPerson("an-dak-nong", "2022-10-10");
+  const context = { actor: { kind: "system" }, facts: {} } as const;
+  await deps.registry.endSeat({ ...seat!, until: "2022-10-09" }, context);
+  await remind(1);
+  await sweepAt(20);
+  const session = await deps.loadSession(1);
+  const [from, to] = [session.closesAt, addSeconds(session.closesAt, 86_400)];
+  const extension = { round: 1, from, to, at: deps.clock.now(), by: "desk", reason: "Mưa bão" };
+  await deps.sessions.save({ ...session, closesAt: to, extensions: [extension] });
+  await invite("two");
+  const countMails = (personId: string) =>
+    deps.mails.filter(({ to, link }) => to.personId === personId && link).length;
+  expect(["an-dak-lak", "an-dak-nong"].map(countMails)).toEqual([4, 1]);
+});
+
 it("still resends an undelivered invitation after the last reminder", async () => {
   for (const number of [1, 2, 3]) await remind(number);
   await deps.mailRecords.markBounced(mailsTo("an-dak-lak", "ballot-asked")[0]!.id);
