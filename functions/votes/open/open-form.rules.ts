@@ -61,7 +61,6 @@ export const openSessionForm = (
         dayField(language, {
           label: messages.opensDate,
           hint: messages.opensDateHint,
-          error: messages.errors["opens-unreadable"](),
         }),
       ),
       opensTime: field.optional(
@@ -70,7 +69,6 @@ export const openSessionForm = (
       date: dayField(language, {
         label: messages.date,
         hint: messages.dateHint,
-        error: messages.errors["date-unreadable"](),
       }),
       time: timeField(language, { label: messages.time, hint: messages.timeHint }),
       note: prose("note", 2000, 6),

@@ -30,7 +30,6 @@ export const sessionActionMessages = defineMessages({
       act: "Gia hạn và báo các thành viên",
       success: "Đã gia hạn phiên; thư báo đang được gửi tới các thành viên.",
       errors: {
-        "date-unreadable": "Cần ngày và giờ đóng mới, ví dụ: 20/10/2022 và 17:00",
         "not-later": "Giờ đóng mới phải sau giờ đóng hiện nay",
         "too-late": "Một phiên mở nhiều nhất 60 ngày kể từ khi mở",
       },
@@ -146,7 +145,6 @@ export const sessionActionMessages = defineMessages({
       act: "Extend and notify the members",
       success: "The session has been extended. The members are being notified by email.",
       errors: {
-        "date-unreadable": "Enter a new closing day and time, for example 20/10/2022 and 17:00",
         "not-later": "The new closing time must be later than the current one",
         "too-late": "A session can stay open for at most 60 days after it opens",
       },

@@ -28,7 +28,7 @@ export const extendSessionForm = (language: Language, from: Instant, opensAt: In
   return defineForm(
     language,
     {
-      date: field.date({ label: extend.date, error: extend.errors["date-unreadable"] }),
+      date: field.date({ label: extend.date }),
       time: timeField(language, { label: extend.time, hint: extend.timeHint }),
     },
     ({ date = "", time = "" }) => {

@@ -84,7 +84,7 @@ describe("while a session is open", () => {
   });
 
   it.each([
-    ["the time is invalid", { date: "mai", time: "17:00" }, "Cần ngày và giờ đóng mới"],
+    ["the day is invalid", { date: "31/02/2023", time: "17:00" }, "là một ngày có thật"],
     ["the time is earlier", { date: "2022-10-15", time: "17:00" }, "phải sau giờ đóng hiện nay"],
     [
       "the time is too far in the future",
