@@ -2,7 +2,6 @@ import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { type PageContext, minimalPageContext } from "../platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "../platform/reply.ts";
-import { withRecentReads } from "../platform/request-cache.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { DeadLinkReason } from "./resolve-link.ts";
 import { LinkProblemPage } from "./link-problem.page.tsx";
@@ -40,12 +39,9 @@ export const loadDeskContact = async ({
   clock,
 }: Pick<Deps, "clock" | "registry">): Promise<Contact | undefined> => {
   const seat = { role: "desk", organisationId: nationalAllianceId } as const;
-  // Only displayed, and every voter's page shows it.
-  const [[first], organisation] = await withRecentReads(clock, () =>
-    Promise.all([
-      registry.listSeatHolders(seat, toLocalDate(clock.now())),
-      registry.findOrganisation(nationalAllianceId),
-    ]),
-  );
+  const [[first], organisation] = await Promise.all([
+    registry.listSeatHolders(seat, toLocalDate(clock.now())),
+    registry.findOrganisation(nationalAllianceId),
+  ]);
   return first && organisation && { name: first.person.name, organisation: organisation.name };
 };

@@ -34,7 +34,6 @@ import { filesInMemory } from "../support/officer-fixture.ts";
 import { aPageRequest, aBallotRequest, aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
 import { signedInAs } from "../support/sample-registry.ts";
-import { showDeadLink } from "../../functions/auth/dead-link.ts";
 import { withRequestCache } from "../../functions/platform/request-cache.ts";
 import { realStores } from "../support/stored-fixture.ts";
 import { inProcessReadMeter } from "../support/read-meter.ts";
@@ -206,13 +205,4 @@ it.each([
   const load = () => withRequestCache(pageRequests(deps)[name]!);
   await load();
   expect((await meter.measure(load)).requests).toBe(count);
-});
-
-it("a warm function keeps the desk's contact for a minute", async () => {
-  const load = () =>
-    withRequestCache(() => showDeadLink(deps, aPageRequest().pageContext, "expired"));
-  await load();
-  expect((await meter.measure(load)).requests).toBe(0);
-  deps.setNow("2022-10-10T01:01:00.000Z");
-  expect((await meter.measure(load)).requests).toBe(1);
 });

@@ -11,7 +11,11 @@ import { loadDeskContact, showDeadLink } from "../../auth/dead-link.ts";
 import { loadCandidateAwards } from "../../nominations/eligibility/past-awards.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { resolveBallotLink } from "../casting/ballot-link.ts";
-import { BallotStatePage, receiptMailStatuses } from "../casting/ballot-state.page.tsx";
+import {
+  BallotStatePage,
+  namesContact,
+  receiptMailStatuses,
+} from "../casting/ballot-state.page.tsx";
 import { submitBallot, resumeIfAllVoted } from "../casting/submit-ballot.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
 import { toMailId } from "../session/session.mails.ts";
@@ -68,7 +72,7 @@ export async function castBallot(
       : showBallotForm(deps, context, {}, 200);
   }
   const [contact, wasCastByThisLink] = await Promise.all([
-    loadDeskContact(deps),
+    namesContact(outcome) ? loadDeskContact(deps) : undefined,
     deps.ballotBoxes.hasBallot(id, round, deps.ballotEncryptor.deriveBallotId(id, round, receipt)),
   ]);
   const to = receiptRecipient(voter, resolved.byDeputy ? mandate : undefined);
@@ -94,7 +98,7 @@ const receiptRecipient = (voter: Voter, mandate: Mandate | undefined): Voter =>
   mandate ? { ...voter, name: mandate.name, email: mandate.email } : voter;
 
 /**
- * Resends the receipt at most once an hour, because the link may have been forwarded. The page
+ * Resends the receipt at most once in each clock hour, because the link may have been forwarded. The page
  * never shows the receipt, since it reveals the choices.
  */
 async function resendReceipt(
@@ -181,7 +185,7 @@ const handleBallotPost = async (
   if (result.outcome === "mandate-ended") return showDeadLink(deps, pageContext, result.outcome);
   if (result.outcome === "seat-passed") return showDeadLink(deps, pageContext, "role-passed");
   if (result.outcome !== "cast") {
-    const contact = await loadDeskContact(deps);
+    const contact = namesContact(result.outcome) ? await loadDeskContact(deps) : undefined;
     return htmlReply(
       pageContext,
       BallotStatePage,

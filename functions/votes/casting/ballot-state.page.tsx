@@ -107,7 +107,7 @@ export const BallotStatePage = (props: Props) => {
       ) : (
         <p>{status === "closed" ? messages.result : messages.until(closesAt)}</p>
       )}
-      {(status === "written" || status === "by-deputy") && (
+      {namesContact(status) && (
         <p>
           {messages.whenWrong}{" "}
           {contact
@@ -154,3 +154,7 @@ const AnnouncedResults = ({ session }: { readonly session: Session }) => {
     </>
   );
 };
+
+/** A member who did not cast the ballot may need to dispute it. */
+export const namesContact = (status: BallotStatus): boolean =>
+  status === "written" || status === "by-deputy";

@@ -190,7 +190,7 @@ export const ballotMessages = defineMessages({
       "already-cast": {
         title: "You have voted in this session",
         tell: () =>
-          "Your ballot has already been received and sealed, and it remains valid. This attempt changed nothing.",
+          "Your ballot has already been received and sealed, and it remains valid. Opening this page changed nothing.",
       },
       written: {
         title: "This link can no longer be used: your written opinion was entered",
@@ -200,17 +200,17 @@ export const ballotMessages = defineMessages({
       compared: {
         title: "Your written opinion is in the ballot box",
         tell: () =>
-          "Two people entered your written opinion identically, and you had not voted when the session closed, so it counts as your ballot. This attempt changed nothing.",
+          "Two people entered your written opinion identically, and you had not voted when the session closed, so it counts as your ballot. Opening this page changed nothing.",
       },
       "by-deputy": {
         title: "Your deputy has voted",
         tell: (_at: string, deputy: string) =>
-          `${deputy} voted for you. That ballot is sealed and remains valid. This attempt changed nothing.`,
+          `${deputy} voted for you. That ballot is sealed and remains valid. Opening this page changed nothing.`,
       },
       deputed: {
         title: "You have named a deputy",
         tell: (_at: string, deputy: string) =>
-          `${deputy === "" ? "Your deputy" : deputy} is voting for you, so you cannot vote with this link. This attempt changed nothing. You can withdraw your deputy until they have voted.`,
+          `${deputy === "" ? "Your deputy" : deputy} is voting for you, so you cannot vote with this link. Opening this page changed nothing. You can withdraw your deputy until they have voted.`,
       },
       "not-yet": {
         title: "The session is not open yet",
