@@ -190,7 +190,7 @@ export const ballotMessages = defineMessages({
       "already-cast": {
         title: "You have voted in this session",
         tell: () =>
-          "Your ballot has already been received and sealed, and it remains valid. Opening this page changed nothing.",
+          "Your ballot has already been received and sealed, and it remains valid. Opening or sending this page again changes nothing.",
       },
       written: {
         title: "This link can no longer be used: your written opinion was entered",
