@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";

@@ -1,3 +1,4 @@
+// @module-tag full
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { signedFields } from "../../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
 import { dynamoDataFormat } from "../../../functions/adapters/dynamodb/migrations/dynamo-data-format.ts";
