@@ -14,7 +14,7 @@ import {
 } from "../../schemas/catalogue-codes.ts";
 import { Id, Instant, Slug } from "../../schemas/primitives.ts";
 import { type Organisation, RoleName, type Season } from "../../schemas/registry/registry.ts";
-import { isOverdue } from "../desk/actions/desk-filter.rules.ts";
+import { isOverdue } from "../desk/board/desk-filter.rules.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { onHoldSince } from "../nominations/eligibility/freeze.rules.ts";
 import { verifyPathForCitation } from "../../schemas/rules/decisions/decision-number.rules.ts";

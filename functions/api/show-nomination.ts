@@ -6,14 +6,14 @@ import { routes } from "../../schemas/routes/routes.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import { findOwnerSeat } from "../platform/pure/permissions.ts";
 import { findDossierGaps } from "../nominations/dossier/checklist.rules.ts";
-import { loadNominationStatus } from "../nominations/status/load-status.ts";
-import type { NominationStatus } from "../nominations/status/status.rules.ts";
+import { loadNominationStatus } from "../tracking/load-status.ts";
+import type { NominationStatus } from "../tracking/status.rules.ts";
 import {
   formatDecisionNumber,
   yearOf,
 } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { isNationalAward } from "../../schemas/catalogue/awards.ts";
-import type { NominationTimelineEntry } from "../nominations/status/timeline/timeline.rules.ts";
+import type { NominationTimelineEntry } from "../tracking/timeline/timeline.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import { NominationResponse, toNominationListItem } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";

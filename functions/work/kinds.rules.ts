@@ -8,8 +8,8 @@ import type {
 import { pledgeWork } from "../campaigns/register/pledge-work.rules.ts";
 import { draftingWork } from "../decisions/draft/drafting-work.rules.ts";
 import { awaitedSignatureWork, signatureWork } from "../decisions/sign/signature-work.rules.ts";
-import { factsWork } from "../nominations/assisted-writing/facts-work.rules.ts";
-import { confirmationWork } from "../nominations/head-confirmation/confirmation-work.rules.ts";
+import { factsWork } from "../nominations/achievement-report/assisted-writing/facts-work.rules.ts";
+import { confirmationWork } from "../nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
 import {
   answerWork,
   dispatchWork,
@@ -21,12 +21,12 @@ import { scoreCheckWork } from "../nominations/scores/score-check-work.rules.ts"
 import { openSeasonWork } from "../nominations/start/season-work.rules.ts";
 import { draftWork, revisionWork } from "../nominations/submit/submit-work.rules.ts";
 import { objectionWork } from "../objections/answer/objection-work.rules.ts";
-import { vacancyWork } from "../registry/appoint/vacancy-work.rules.ts";
+import { vacancyWork } from "../registry/seats/appoint/vacancy-work.rules.ts";
 import { earlierAwardWork } from "../registry/earlier-awards/earlier-award-work.rules.ts";
-import { joinWork } from "../registry/joining/join-work.rules.ts";
+import { joinWork } from "../registry/join/join-work.rules.ts";
 import { proposalWork } from "../registry/second-approval/proposal-work.rules.ts";
 import { ballotWork } from "../votes/ballot/ballot-work.rules.ts";
-import { voteOpeningWork } from "../votes/open/opening-work.rules.ts";
+import { voteOpeningWork } from "../votes/session/open/opening-work.rules.ts";
 import { tieWork } from "../votes/tie/tie-work.rules.ts";
 import { turnoutWork } from "../votes/turnout/turnout-work.rules.ts";
 import type { WorkKind } from "./kinds.messages.ts";

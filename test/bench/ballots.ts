@@ -1,4 +1,4 @@
-import { tallySession } from "../../functions/votes/count/tally-session.ts";
+import { tallySession } from "../../functions/votes/results/tally-session.ts";
 import type { Deps } from "../../functions/ports/deps.ts";
 import { seedNominationAtCouncil } from "../functions/audit/new-nomination.ts";
 import { stubDeps } from "../support/stub-deps.ts";

@@ -2,7 +2,7 @@ import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workb
 import {
   cooperativeSheetText,
   sheetMessages,
-} from "../../functions/registry/sheet/sheet.messages.ts";
+} from "../../functions/registry/import/sheet.messages.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 import type { Figure } from "./figure.ts";

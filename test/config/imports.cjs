@@ -1,7 +1,9 @@
 /*
- * Import rules. A folder is a feature, and a file's suffix says what the file may import.
+ * Import rules. A folder is a thing that a user would name, and a file's suffix says what the file may import.
  * `npm run imports` prints the comment of each rule that is broken.
  */
+const { manifest } = require("../../functions/manifest.ts");
+
 const forbid = (name, comment, from, to) => ({ name, comment, severity: "error", from, to });
 const allowOnly = (name, comment, path, allowed) =>
   forbid(name, comment, { path }, { pathNot: allowed });
@@ -12,57 +14,29 @@ const sharedPure = ["^schemas/", "^functions/platform/(pure|messages)/"];
 const rulesAndMessages = "\\.(rules|messages)\\.ts$";
 const pure = [...sharedPure, rulesAndMessages];
 
-/**
- * The subjects, each with its shared folders. Its other folders are features. A subject may import
- * those before it.
- */
-const sharedFolders = {
-  auth: [],
-  campaigns: [],
-  nominations: [
-    "consultation",
-    "dossier",
-    "dossier-view",
-    "eligibility",
-    "evidence",
-    "files",
-    "letters",
-    "report-content",
-    "routing",
-    "scoring",
-    "status",
-    "waiting",
-  ],
-  votes: ["casting", "minutes", "results", "schedule", "seats", "session", "turnout", "withdrawal"],
-  decisions: ["archive", "document", "record", "signer"],
-  registry: [
-    "blocs",
-    "editing",
-    "joining",
-    "people",
-    "proposals",
-    "role-list",
-    "seats",
-    "setup",
-    "units",
-    "vote-rules",
-  ],
-  objections: [],
-  work: ["digest", "records", "reminders", "stalls"],
-  desk: ["actions"],
-};
-const subjects = Object.keys(sharedFolders);
-const shared = subjects.flatMap((subject) =>
-  sharedFolders[subject].map((folder) => `^functions/${subject}/${folder}/`),
-);
+/** A subject may import those before it. Inside a subject, any folder may import any other. */
+const subjects = [
+  "auth",
+  "campaigns",
+  "nominations",
+  "votes",
+  "decisions",
+  "registry",
+  "objections",
+  "work",
+  "desk",
+];
 /**
  * The model of waiting work and its views that pages and workflow steps call. They import only the
  * pure files of subjects, so any subject may import them.
  */
 const workModel = "^functions/work/([^/]+$|(digest|records|stalls)/)";
 /** These may import every subject, and no subject imports them. */
-const readers = ["reports", "audit", "api", "migrations"];
+const readers = ["tracking", "reports", "audit", "api", "migrations"];
 const inFolders = (folders) => `^functions/(${folders.join("|")})/`;
+const handlerFiles = Object.values(manifest)
+  .flatMap(({ entry, routes = {} }) => entry ?? Object.values(routes))
+  .map((path) => `^${RegExp.escape(path)}$`);
 
 module.exports = {
   forbidden: [
@@ -113,26 +87,10 @@ module.exports = {
       ],
     ),
     forbid(
-      "features-are-independent",
-      "A feature imports only the rules and messages of another. Move shared code to a shared folder of the subject.",
-      { path: `${inFolders(subjects)}([^/]+)/`, pathNot: shared },
-      {
-        path: "^functions/[^/]+/[^/]+/",
-        pathNot: [
-          "^functions/$1/$2/",
-          "^functions/(platform|ports|adapters)/",
-          ...shared,
-          rulesAndMessages,
-        ],
-      },
-    ),
-    ...subjects.map((subject) =>
-      forbid(
-        `shared-${subject}-imports-no-feature`,
-        "A shared folder, like the top of a subject, serves the features and cannot depend on one.",
-        { path: `^functions/${subject}/([^/]+$|(${sharedFolders[subject].join("|")})/)` },
-        { path: `^functions/${subject}/[^/]+/`, pathNot: [...shared, rulesAndMessages] },
-      ),
+      "handlers-are-entry-points",
+      "Only tests import a file that exports a handler. Move what you need to a file of its own.",
+      { pathNot: "^test/" },
+      { path: handlerFiles },
     ),
     ...subjects.map((subject, index) =>
       forbid(

@@ -10,14 +10,14 @@ import { buildObjectionWrite } from "../../functions/adapters/dynamodb/publicati
 import type { TableWrite } from "../../functions/adapters/dynamodb/table-writes.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
 import { listDecisions } from "../../functions/decisions/draft/list-decisions.ts";
-import { showPendingSignatures } from "../../functions/decisions/to-sign/to-sign.ts";
+import { showPendingSignatures } from "../../functions/decisions/sign/to-sign.ts";
 import { showDesk } from "../../functions/desk/board/show-desk.ts";
 import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
 import type { SignedInRequest } from "../../functions/platform/page.ts";
 import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { slicePage } from "../../functions/platform/pure/slice-page.ts";
 import type { Reply } from "../../functions/platform/reply.ts";
-import { showSeatLog } from "../../functions/registry/log/show-seat-log.ts";
+import { showSeatLog } from "../../functions/registry/seats/log/show-seat-log.ts";
 import { buildStall } from "../../functions/work/stalls/stall.rules.ts";
 import { formatStallReason } from "../../functions/work/stalls/stalls.messages.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, it } from "vitest";
 import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
-import { downloadRegistered } from "../../functions/campaigns/registered/download-registered.ts";
+import { downloadRegistered } from "../../functions/campaigns/register/download-registered.ts";
 import { printCertificates } from "../../functions/decisions/certificates/print-certificates.ts";
 import { issueDecision } from "../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../functions/decisions/issue/publish-decision.ts";
 import { requestSignature } from "../../functions/decisions/sign/request-signature.ts";
 import { showDraft } from "../../functions/decisions/sign/show-draft.ts";
-import { printReturnNotice } from "../../functions/nominations/return-notice/print-return-notice.ts";
+import { printReturnNotice } from "../../functions/nominations/review/print-return-notice.ts";
 import { printMinutes } from "../../functions/votes/minutes/print-minutes.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import { aNominationInStage, stageRecordFor } from "../support/a-nomination.ts";

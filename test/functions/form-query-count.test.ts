@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, it } from "vitest";
-import { freezeNomination } from "../../functions/desk/freeze/freeze-nomination.ts";
-import { handleBulkAction } from "../../functions/desk/bulk/handle-bulk-action.ts";
+import { freezeNomination } from "../../functions/desk/actions/freeze/freeze-nomination.ts";
+import { handleBulkAction } from "../../functions/desk/actions/handle-bulk-action.ts";
 import type { Reply } from "../../functions/platform/reply.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
-import { handOverRole } from "../../functions/registry/hand-over/hand-over-role.ts";
+import { handOverRole } from "../../functions/registry/seats/hand-over/hand-over-role.ts";
 import { editOrganisation } from "../../functions/registry/organisations/edit-organisation.ts";
 import { aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
@@ -11,7 +11,7 @@ import { signedInAs } from "../support/sample-registry.ts";
 import { inProcessReadMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/read-budget.ts";
 import { voteFixture } from "./votes/vote-fixture.ts";
-import { nominationFormId } from "../../functions/nominations/routing/desk-actions.rules.ts";
+import { nominationFormId } from "../../functions/nominations/stages/desk-actions.rules.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 const meter = inProcessReadMeter();

@@ -1,6 +1,6 @@
 import { openStage } from "../../functions/nominations/stages/open-stage.ts";
-import { buildReviewPath } from "../../functions/nominations/waiting/waiting.rules.ts";
-import { hashDossier } from "../../functions/nominations/routing/submission.rules.ts";
+import { buildReviewPath } from "../../functions/nominations/stages/waiting.rules.ts";
+import { hashDossier } from "../../functions/nominations/submit/submission.rules.ts";
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import type { RegistryFile } from "../../schemas/registry/registry-file.ts";
 import { anAcceptedFile, aNominationInStage } from "./a-nomination.ts";

@@ -1,4 +1,4 @@
-import { saveFreezeAction } from "../../functions/desk/freeze/mark-freeze.ts";
+import { saveFreezeAction } from "../../functions/desk/actions/freeze/mark-freeze.ts";
 import type { Deps } from "../../functions/ports/deps.ts";
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { PersonRole } from "../../schemas/registry/registry.ts";

@@ -1,7 +1,7 @@
-import { withdrawNomination } from "../../functions/desk/withdraw/withdraw-nomination.ts";
+import { withdrawNomination } from "../../functions/desk/actions/withdraw-nomination.ts";
 import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { describeNomination } from "../../functions/nominations/achievement-report/describe-nomination.ts";
-import { showNomination } from "../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../functions/tracking/show-nomination.ts";
 import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
 import { collectFiles } from "../../functions/nominations/documents/collect-files.ts";
 import { openFile } from "../../functions/nominations/documents/open-file.ts";

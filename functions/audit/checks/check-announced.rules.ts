@@ -5,7 +5,7 @@ import {
   mayHaveBeenFrozen,
   wasCertainlyFrozen,
 } from "../../nominations/eligibility/freeze.rules.ts";
-import { buildAnnouncement, isResultOfSession } from "../../votes/announce/announcement.rules.ts";
+import { buildAnnouncement, isResultOfSession } from "../../votes/results/announcement.rules.ts";
 import { finalResults, unredactedResults } from "../../votes/results/results.rules.ts";
 import { type NominationRecord, isWithdrawnOrLapsed } from "./check-nominations.rules.ts";
 import { listDifferences } from "./differences.rules.ts";

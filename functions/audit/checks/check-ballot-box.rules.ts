@@ -7,7 +7,7 @@ import {
   sessionListDigest,
   votersDigest,
   findBallotBoxProblem,
-} from "../../votes/count/check-ballots.rules.ts";
+} from "../../votes/results/check-ballots.rules.ts";
 import { roundCandidates, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 

@@ -5,7 +5,7 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { findChainBreak } from "../../../schemas/values/audit-chain.ts";
-import { hashDossier } from "../../nominations/routing/submission.rules.ts";
+import { hashDossier } from "../../nominations/submit/submission.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 /**

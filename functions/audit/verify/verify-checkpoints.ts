@@ -7,7 +7,7 @@ import {
   endedSessionDigest,
   sessionOpeningDigest,
 } from "../../../schemas/rules/votes/session-digests.rules.ts";
-import { legacyOpeningDigest } from "../../votes/count/check-ballots.rules.ts";
+import { legacyOpeningDigest } from "../../votes/results/check-ballots.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {
   checkNoBallotsRemoved,

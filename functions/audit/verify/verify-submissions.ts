@@ -2,7 +2,7 @@ import type { Id } from "../../../schemas/primitives.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import { buildSubmissionReference } from "../../nominations/dossier/province-submission.rules.ts";
+import { buildSubmissionReference } from "../../nominations/province-submission/province-submission.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";

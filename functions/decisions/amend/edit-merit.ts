@@ -6,7 +6,7 @@ import { InvalidInput, NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { normaliseMerit, withMerit } from "../../nominations/report-content/merit.rules.ts";
+import { normaliseMerit, withMerit } from "../../nominations/achievement-report/merit.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { EditMeritPage, meritForm } from "./edit-merit.page.tsx";

@@ -17,7 +17,7 @@ import {
   certificateMessages,
 } from "../../nominations/letters/certificate.rules.ts";
 import { currentAwardeeLines } from "./awardee-lines.rules.ts";
-import { signatureBlock } from "../signer/signer.rules.ts";
+import { signatureBlock } from "../sign/signer.rules.ts";
 import { decisionWording } from "./wording.rules.ts";
 import { printedAwardName } from "../../nominations/letters/grant.rules.ts";
 

@@ -6,7 +6,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { CouncilResult } from "../../nominations/letters/bases.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildDecisionDocument } from "./decision-document.rules.ts";
-import type { Signer } from "../signer/signer.rules.ts";
+import type { Signer } from "../sign/signer.rules.ts";
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 
 /**

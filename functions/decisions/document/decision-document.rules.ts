@@ -16,7 +16,7 @@ import { decisionCode, yearOf } from "../../../schemas/rules/decisions/decision-
 import { buildAmendmentText } from "./amending-paper.rules.ts";
 import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 import { buildSignedRecord } from "../archive/signed-record.rules.ts";
-import { signatureBlock, type Signer } from "../signer/signer.rules.ts";
+import { signatureBlock, type Signer } from "../sign/signer.rules.ts";
 import { decisionWording } from "./wording.rules.ts";
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 

@@ -13,7 +13,7 @@ import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-
 import { routes } from "../../../schemas/routes/routes.ts";
 import { decisionLabel, formatCancellationReason } from "../document/decision-names.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
-import { formatSigner } from "../signer/signer.rules.ts";
+import { formatSigner } from "../sign/signer.rules.ts";
 import { decisionLegalStatus, unrevokedAwardees } from "../archive/legal-status.rules.ts";
 import { decisionListMessages } from "../record/decisions.messages.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";

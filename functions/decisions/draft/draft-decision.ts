@@ -19,7 +19,7 @@ import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { startDecision } from "./start-decision.ts";
 import { loadUndecidedNominations } from "./undecided-nominations.ts";
-import { withMerit } from "../../nominations/report-content/merit.rules.ts";
+import { withMerit } from "../../nominations/achievement-report/merit.rules.ts";
 
 const dependencies = [
   providers.clock,

@@ -23,7 +23,7 @@ import {
 import { decisionArchiveFolder } from "../archive/signed-file.ts";
 import { indexDecision } from "./index-decision.ts";
 import { numberDecision, type NumberingDeps } from "./number-decision.ts";
-import { signerActor } from "../signer/signer.rules.ts";
+import { signerActor } from "../sign/signer.rules.ts";
 
 /**
  * Commendation decisions are retained permanently, but the archive's object lock needs an end date.

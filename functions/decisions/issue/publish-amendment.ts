@@ -6,7 +6,7 @@ import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { awardAmendedEmail } from "../record/amendment.mails.ts";
 import { recordDecisionEvent } from "../record/listed-nominations.ts";
-import { signerActor } from "../signer/signer.rules.ts";
+import { signerActor } from "../sign/signer.rules.ts";
 import { buildAmendmentEntry } from "../archive/legal-status.rules.ts";
 import {
   type NumberedDecision,

@@ -8,11 +8,11 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove, NotFound, Unavailable } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
-import { recordAnswerAndResume } from "../../nominations/routing/answer-stage.ts";
+import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { decisionNotIssuedEmail, decisionPublishedEmail } from "../record/decision.mails.ts";
-import { signerActor } from "../signer/signer.rules.ts";
+import { signerActor } from "../sign/signer.rules.ts";
 import {
   type NumberedDecision,
   buildPastAward,

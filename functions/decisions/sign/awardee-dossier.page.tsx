@@ -1,9 +1,9 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { DossierReading } from "../../nominations/dossier-view/dossier-reading.page.tsx";
+import { DossierReading } from "../../nominations/dossier/view/dossier-reading.page.tsx";
 import type { RecordedAward } from "../../nominations/eligibility/declared-awards.rules.ts";
-import type { StageResult } from "../../nominations/evidence/stage-results.rules.ts";
+import type { StageResult } from "../../nominations/dossier/view/stage-results.rules.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";

@@ -1,7 +1,7 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import { summaryCardMessages } from "../../nominations/evidence/summary-card.messages.ts";
+import { summaryCardMessages } from "../../nominations/dossier/view/summary-card.messages.ts";
 import { Fold } from "../../platform/components/fold.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

@@ -3,7 +3,7 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { buildSignatureRequestEmails } from "../signer/ask-signer.ts";
+import { buildSignatureRequestEmails } from "./ask-signer.ts";
 
 const dependencies = [
   providers.clock,

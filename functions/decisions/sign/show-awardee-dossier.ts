@@ -1,14 +1,14 @@
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
 import * as providers from "../../adapters/providers.ts";
-import { filesOfVersion } from "../../nominations/files/file-order.rules.ts";
+import { filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
 import { loadAwardHistories } from "../../nominations/eligibility/past-awards.ts";
-import { parseSubmissionFileName } from "../../nominations/dossier/province-submission.rules.ts";
+import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
 import {
   redirectToSubmissionFile,
   redirectToSubmittedFile,
-} from "../../nominations/files/redirect-to-submitted-file.ts";
-import { listStageResults } from "../../nominations/evidence/stage-results.rules.ts";
+} from "../../nominations/documents/redirect-to-submitted-file.ts";
+import { listStageResults } from "../../nominations/dossier/view/stage-results.rules.ts";
 import { fileOpenerFor } from "../../platform/http/file-reply.ts";
 import { frameable, htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -24,7 +24,7 @@ import type { UnprintableText } from "../../../schemas/values/printable.ts";
 import { UnprintableNotice } from "../../platform/components/forms/unprintable-notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
-import { MissingSubmissionNotice } from "../../nominations/dossier-view/dossier-parts.page.tsx";
+import { MissingSubmissionNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { EvidenceCard } from "./evidence.page.tsx";

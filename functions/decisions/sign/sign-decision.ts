@@ -11,7 +11,7 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 
 import { composeDecision } from "../document/compose-decision.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
-import type { Signer } from "../signer/signer.rules.ts";
+import type { Signer } from "./signer.rules.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { approveDecision, resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
 import {

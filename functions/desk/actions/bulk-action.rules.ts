@@ -1,11 +1,8 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { SeatChoice } from "./reassign.rules.ts";
-import type { DeskRow } from "./desk.rules.ts";
-import {
-  nominationFormId,
-  canReassignStage,
-} from "../../nominations/routing/desk-actions.rules.ts";
+import type { DeskRow } from "../board/desk.rules.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/stages/desk-actions.rules.ts";
 
 /** Actions that the desk can apply to several nominations at once. `run` restarts the workflow. */
 export const bulkActions = ["remind", "reassign", "run"] as const;

@@ -5,7 +5,7 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { CheckboxField, SelectField, TextField } from "../../platform/components/forms/field.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import { type DeskFilter, isFiltered } from "../actions/desk-filter.rules.ts";
+import { type DeskFilter, isFiltered } from "./desk-filter.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 
 type Props = {

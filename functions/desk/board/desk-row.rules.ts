@@ -3,7 +3,7 @@ import type { Language } from "../../../schemas/primitives.ts";
 import type { Stall, StallKind } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";
-import type { DeskRow } from "../actions/desk.rules.ts";
+import type { DeskRow } from "./desk.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 import { areAllRecused } from "../../work/stalls/stall.rules.ts";
 import { formatStallReason, stallMessages } from "../../work/stalls/stalls.messages.ts";

@@ -7,10 +7,10 @@ import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import type { DeskRow } from "../actions/desk.rules.ts";
+import type { DeskRow } from "./desk.rules.ts";
 import { formatHolder, stageTitle } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
-import { RouteDots } from "../../nominations/evidence/route-dots.page.tsx";
+import { RouteDots } from "../../nominations/dossier/view/route-dots.page.tsx";
 
 type Props = { readonly rows: readonly DeskRow[] };
 

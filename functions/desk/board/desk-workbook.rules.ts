@@ -4,7 +4,7 @@ import type { Sheet } from "../../../schemas/documents/workbook.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
-import type { DeskRow } from "../actions/desk.rules.ts";
+import type { DeskRow } from "./desk.rules.ts";
 import { stageTitle, describeRowProblems } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 

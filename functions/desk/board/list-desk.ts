@@ -2,14 +2,14 @@ import type { ListedNomination } from "../../../schemas/nominations/nomination.t
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
-import type { DeskRow } from "../actions/desk.rules.ts";
-import { buildDeskRows } from "../actions/desk-rows.ts";
+import type { DeskRow } from "./desk.rules.ts";
+import { buildDeskRows } from "./desk-rows.ts";
 import {
   matchesDeskFilter,
   isFiltered,
   seatKeysByHolderName,
   type DeskFilter,
-} from "../actions/desk-filter.rules.ts";
+} from "./desk-filter.rules.ts";
 import type { WaitDeps } from "../../work/stalls/load-waits.ts";
 
 /**

@@ -3,7 +3,7 @@ import type { ListedNomination } from "../../../schemas/nominations/nomination.t
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { WaitingTotals } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { isOverdue } from "../actions/desk-filter.rules.ts";
+import { isOverdue } from "./desk-filter.rules.ts";
 
 export type PipelineColumn = {
   /** The value of the board's stage filter. */

@@ -9,7 +9,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { listUnreachedNames } from "../../votes/turnout/unreached.rules.ts";
 import { loadRecordedRows, loadRowsWithStalls } from "./alerts/stalled-rows.ts";
-import { isFiltered, parseDeskFilter } from "../actions/desk-filter.rules.ts";
+import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { withRecentReads } from "../../platform/request-cache.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
 import { loadOpenNominations } from "./list-desk.ts";

@@ -6,7 +6,7 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { clusterAfterMergers, type SuccessorMap } from "../../registry/units/mergers.rules.ts";
+import { clusterAfterMergers, type SuccessorMap } from "../../registry/merge/mergers.rules.ts";
 import { moveBlocs } from "./move-blocs.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 import { type MergerDeps, transferAlliances, transferNomination } from "./transfer-merged.ts";

@@ -2,7 +2,7 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry/registry.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import type { MovedSeat } from "../../registry/units/mergers.rules.ts";
+import type { MovedSeat } from "../../registry/merge/mergers.rules.ts";
 
 const roleDescriptions: Partial<Record<RoleName, string>> = {
   reviewer: "thẩm định hồ sơ",

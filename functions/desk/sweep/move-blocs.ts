@@ -2,7 +2,7 @@ import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { type SuccessorMap, clusterAfterMergers } from "../../registry/units/mergers.rules.ts";
+import { type SuccessorMap, clusterAfterMergers } from "../../registry/merge/mergers.rules.ts";
 
 const actor = { kind: "system" } as const;
 

@@ -7,10 +7,10 @@ import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { NominationWorkflowState } from "../actions/reconcile-nomination.ts";
+import type { NominationWorkflowState } from "./reconcile-nomination.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
-import { isCoveredBySession } from "../../nominations/waiting/waiting.rules.ts";
+import { isCoveredBySession } from "../../nominations/stages/waiting.rules.ts";
 
 /**
  * Creates a function that reassigns a nomination awaiting a cluster vote to the cluster's current

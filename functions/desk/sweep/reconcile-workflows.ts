@@ -10,10 +10,7 @@ import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import {
-  recordWithdrawals,
-  type WithdrawalDeps,
-} from "../../votes/withdrawal/record-withdrawals.ts";
+import { recordWithdrawals, type WithdrawalDeps } from "../../votes/results/record-withdrawals.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
 type SessionDeps = WithdrawalDeps & Pick<Deps, "executions">;

@@ -1,7 +1,7 @@
 import type { NewLink } from "../../../schemas/auth/link.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { loadReviewingSeats, loadPendingWork } from "../../nominations/waiting/pending-work.ts";
+import { loadReviewingSeats, loadPendingWork } from "../../nominations/stages/pending-work.ts";
 import { loadWorkOfLink } from "../../work/records/load-linked-work.ts";
 import type { WorkDeps } from "../../work/records/work-deps.ts";
 

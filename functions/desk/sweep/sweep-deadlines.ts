@@ -13,7 +13,7 @@ import {
   reconcileNomination,
   type ReconcileOutcome,
   type NominationWorkflowState,
-} from "../actions/reconcile-nomination.ts";
+} from "./reconcile-nomination.ts";
 import { createWaitingCounter } from "./waiting-counter.ts";
 import { applyAllianceMergers, type ApplyMergers } from "./apply-mergers.ts";
 import { reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";

@@ -6,7 +6,7 @@ import { IllegalMove } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { buildNoReviewerAlerts } from "../../nominations/dossier/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { applyReassignment } from "../../nominations/routing/reassignment.rules.ts";
+import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
 import { seatMergedEmail } from "./merged.mails.ts";
 import {
   type SuccessorMap,
@@ -14,7 +14,7 @@ import {
   type MovedSeat,
   nominationAfterMergers,
   seatAfterMergers,
-} from "../../registry/units/mergers.rules.ts";
+} from "../../registry/merge/mergers.rules.ts";
 
 export type MergerDeps = Pick<
   Deps,

@@ -12,16 +12,16 @@ import {
   ConfirmedTextNotice,
   DoubtNotice,
   ReturnReasonsNotice,
-} from "../dossier-view/dossier-parts.page.tsx";
+} from "../dossier/view/dossier-parts.page.tsx";
 import { dossierMessages, detailFieldLabel } from "../dossier/dossier.messages.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
-import type { Doubt } from "../report-content/doubts.rules.ts";
-import { describeMessages } from "../report-content/describe.messages.ts";
-import type { ReportPart } from "../report-content/parts.rules.ts";
+import type { Doubt } from "./doubts.rules.ts";
+import { describeMessages } from "./describe.messages.ts";
+import type { ReportPart } from "./parts.rules.ts";
 import { type ReportFieldsProps, ReportFigures } from "./report-fields.page.tsx";
-import type { RegistryAwardLines } from "../report-content/report.rules.ts";
+import type { RegistryAwardLines } from "./report.rules.ts";
 import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import { meritMessages } from "../report-content/merit.messages.ts";
+import { meritMessages } from "./merit.messages.ts";
 
 type Props = ReportFieldsProps & {
   readonly nomination: Nomination;

@@ -17,8 +17,8 @@ import type { Deps } from "../../ports/deps.ts";
 import { changeDraft, listFilesIfAny, refuseSealed } from "../dossier/change-draft.ts";
 import { editableFields, isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
-import { meritErrors } from "../dossier-view/merit.page.tsx";
-import { isValidMerit } from "../report-content/merit.rules.ts";
+import { meritErrors } from "../dossier/view/merit.page.tsx";
+import { isValidMerit } from "./merit.rules.ts";
 import {
   confirmedDocuments,
   findConfirmingHead,
@@ -27,15 +27,12 @@ import {
 } from "../letters/report-documents.rules.ts";
 import { declaredAwardsPath } from "../eligibility/declared-awards.rules.ts";
 import { DescribeNominationPage } from "./describe-nomination.page.tsx";
-import { describeMessages, formatDetailError } from "../report-content/describe.messages.ts";
-import { applyDetailChanges } from "../report-content/details.rules.ts";
-import { findDoubts } from "../report-content/doubts.rules.ts";
-import { parseReportPart, listReportParts } from "../report-content/parts.rules.ts";
-import { hasPrefilledAnswers } from "../report-content/report.rules.ts";
-import {
-  selectFiguresToAsk,
-  findUnreadableFigures,
-} from "../report-content/reported-figures.rules.ts";
+import { describeMessages, formatDetailError } from "./describe.messages.ts";
+import { applyDetailChanges } from "./details.rules.ts";
+import { findDoubts } from "./doubts.rules.ts";
+import { parseReportPart, listReportParts } from "./parts.rules.ts";
+import { hasPrefilledAnswers } from "./report.rules.ts";
+import { selectFiguresToAsk, findUnreadableFigures } from "./reported-figures.rules.ts";
 import { hasNewDoubt } from "./new-doubts.ts";
 import { serializeStoredPart } from "./stored-part.rules.ts";
 import { loadPrefilledAnswers, loadRegistryAwardLines } from "./prefill-answers.ts";

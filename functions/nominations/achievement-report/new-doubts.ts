@@ -3,7 +3,7 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findDoubts } from "../report-content/doubts.rules.ts";
+import { findDoubts } from "./doubts.rules.ts";
 
 /**
  * Checks whether an edit introduced a new doubt, in which case the same part is shown once more.

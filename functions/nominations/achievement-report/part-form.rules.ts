@@ -19,22 +19,18 @@ import {
 import { reportNumberField } from "../../platform/pure/number-input.ts";
 import { detailFieldLabel, dossierMessages } from "../dossier/dossier.messages.ts";
 import { getNominationDetails } from "../dossier/editing.rules.ts";
-import { meritMessages } from "../report-content/merit.messages.ts";
-import { isValidMerit, normaliseMerit } from "../report-content/merit.rules.ts";
-import { describeMessages } from "../report-content/describe.messages.ts";
-import {
-  type DetailError,
-  maxDetailChars,
-  parseDetailsForm,
-} from "../report-content/details.rules.ts";
-import type { ReportPart } from "../report-content/parts.rules.ts";
+import { meritMessages } from "./merit.messages.ts";
+import { isValidMerit, normaliseMerit } from "./merit.rules.ts";
+import { describeMessages } from "./describe.messages.ts";
+import { type DetailError, maxDetailChars, parseDetailsForm } from "./details.rules.ts";
+import type { ReportPart } from "./parts.rules.ts";
 import {
   composeAchievements,
   getReportAnswers,
   parseEarlierAwards,
   parseReportForm,
-} from "../report-content/report.rules.ts";
-import { dropAmbiguousFigures, figureFieldName } from "../report-content/reported-figures.rules.ts";
+} from "./report.rules.ts";
+import { dropAmbiguousFigures, figureFieldName } from "./reported-figures.rules.ts";
 import { unprintableErrors } from "../../platform/messages/unprintable.messages.ts";
 
 /** The questions of a nomination's report, the year that it covers, and the part being edited. */

@@ -11,7 +11,7 @@ import {
   type RegistryAwardLines,
   findLastReport,
   prefillFromLastReport,
-} from "../report-content/report.rules.ts";
+} from "./report.rules.ts";
 import type { PartSpec } from "./part-form.rules.ts";
 
 /** Loads the saved answers, with blanks prefilled from the same nominee's latest report. */

@@ -7,8 +7,8 @@ import type { AchievementReportInput } from "../../../schemas/nominations/achiev
 import { TextField } from "../../platform/components/forms/field.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatFigure, parseNumber, reportNumberField } from "../../platform/pure/number-input.ts";
-import { describeMessages } from "../report-content/describe.messages.ts";
-import { figureFieldName, parseReportedFigures } from "../report-content/reported-figures.rules.ts";
+import { describeMessages } from "./describe.messages.ts";
+import { figureFieldName, parseReportedFigures } from "./reported-figures.rules.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 
 /** Props of the achievement report fields: the outline, the answers so far and the form. */

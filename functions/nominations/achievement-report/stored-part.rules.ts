@@ -1,7 +1,7 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { getNominationDetails } from "../dossier/editing.rules.ts";
-import { type ReportPart, serializeReportPart } from "../report-content/parts.rules.ts";
-import { getReportAnswers } from "../report-content/report.rules.ts";
+import { type ReportPart, serializeReportPart } from "./parts.rules.ts";
+import { getReportAnswers } from "./report.rules.ts";
 
 export const serializeStoredPart = (
   part: ReportPart,

@@ -11,9 +11,9 @@ import {
 } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { reportMessages } from "../letters/report.messages.ts";
-import type { UploadStatus } from "../files/files.rules.ts";
-import { scoreMessages } from "../scoring/scores.messages.ts";
-import { filesMessages } from "../files/files.messages.ts";
+import type { UploadStatus } from "./files.rules.ts";
+import { scoreMessages } from "../scores/scores.messages.ts";
+import { filesMessages } from "./files.messages.ts";
 import { SlotFiles } from "./slot-files.page.tsx";
 import { type SlotUploadForm, SlotUploads } from "./slot-uploads.page.tsx";
 import { UploadExpiryNote } from "../../platform/components/forms/upload-form.tsx";

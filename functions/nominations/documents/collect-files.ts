@@ -15,9 +15,9 @@ import { buildSlotEntries } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { reportStatusHint } from "../letters/report.messages.ts";
-import { loadScoringScale } from "../scoring/scoring-scale.ts";
-import { fileEditRedirectSuffix, parseFileEdit } from "../files/files.rules.ts";
-import { filesMessages } from "../files/files.messages.ts";
+import { loadScoringScale } from "../scores/scoring-scale.ts";
+import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
+import { filesMessages } from "./files.messages.ts";
 import { showUploadPage } from "./show-upload-page.ts";
 
 const dependencies = [

@@ -5,10 +5,10 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { loadOwnPeopleList } from "../dossier/find-people-list.ts";
-import { sharedDocumentSlots } from "../dossier/people-list.rules.ts";
-import { fileEditRedirectSuffix, parseFileEdit } from "../files/files.rules.ts";
-import { filesMessages } from "../files/files.messages.ts";
+import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
+import { sharedDocumentSlots } from "../people-list/people-list.rules.ts";
+import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
+import { filesMessages } from "./files.messages.ts";
 import { showUploadPage } from "./show-upload-page.ts";
 
 const dependencies = [providers.files, providers.peopleLists, providers.publicUrl];

@@ -5,13 +5,10 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
-import {
-  redirectToSubmissionFile,
-  redirectToSubmittedFile,
-} from "../files/redirect-to-submitted-file.ts";
-import { parseSubmissionFileName } from "../dossier/province-submission.rules.ts";
+import { redirectToSubmissionFile, redirectToSubmittedFile } from "./redirect-to-submitted-file.ts";
+import { parseSubmissionFileName } from "../province-submission/province-submission.rules.ts";
 import { fileReply } from "../../platform/http/file-reply.ts";
-import { asRequested } from "../files/files.rules.ts";
+import { asRequested } from "./files.rules.ts";
 
 const dependencies = [
   providers.hasher,

@@ -4,9 +4,9 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { loadOwnPeopleList } from "../dossier/find-people-list.ts";
+import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
 import { fileReply } from "../../platform/http/file-reply.ts";
-import { asRequested } from "../files/files.rules.ts";
+import { asRequested } from "./files.rules.ts";
 
 const dependencies = [providers.files, providers.peopleLists];
 

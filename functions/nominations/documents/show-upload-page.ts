@@ -5,8 +5,8 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { CollectFilesPage, type UploadPageInfo } from "./collect-files.page.tsx";
-import { getUploadStatus, uploadReturnQuery } from "../files/files.rules.ts";
-import { remainingSlotCapacity } from "../files/pages.rules.ts";
+import { getUploadStatus, uploadReturnQuery } from "./files.rules.ts";
+import { remainingSlotCapacity } from "./pages.rules.ts";
 import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 
 type UploadTarget = {

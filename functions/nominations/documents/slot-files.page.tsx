@@ -5,11 +5,11 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { UploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { RefusedFile, SlotEntry } from "../dossier/checklist.rules.ts";
-import { ReturnReasonsNotice } from "../dossier-view/dossier-parts.page.tsx";
-import { filesMessages } from "../files/files.messages.ts";
-import { describeFileRefusal } from "../files/refusals.messages.ts";
+import { ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
+import { filesMessages } from "./files.messages.ts";
+import { describeFileRefusal } from "./refusals.messages.ts";
 import type { SlotUploadForm } from "./slot-uploads.page.tsx";
-import { isDisplayablePhoto } from "../files/files.rules.ts";
+import { isDisplayablePhoto } from "./files.rules.ts";
 
 type Props = {
   /** URL of the upload page, and base URL of its files. */

@@ -6,8 +6,8 @@ import {
 } from "../../platform/components/forms/upload-form.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
-import { filesMessages } from "../files/files.messages.ts";
-import { maxFilesInSlot } from "../files/pages.rules.ts";
+import { filesMessages } from "./files.messages.ts";
+import { maxFilesInSlot } from "./pages.rules.ts";
 
 export type SlotUploadForm = {
   readonly slot: Slot;

@@ -11,7 +11,7 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { type DetailField, getNominationDetails } from "./editing.rules.ts";
-import { currentFiles } from "../files/file-order.rules.ts";
+import { currentFiles } from "../documents/file-order.rules.ts";
 
 export type RefusedFile = Extract<DossierFile, { state: "refused" }>;
 

@@ -11,8 +11,8 @@ import {
   submittedMail,
   type NominationMailContext,
 } from "./nomination.mails.ts";
-import { listSubmittedMail } from "./people-list.mails.ts";
-import { submittedListId } from "./people-list.rules.ts";
+import { listSubmittedMail } from "../people-list/people-list.mails.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
 
 /*
  * The functions in this file only build emails. A workflow step, which is retried until it

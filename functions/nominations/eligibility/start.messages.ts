@@ -4,7 +4,7 @@ import type { Language } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import { awardTitle } from "./past-awards.rules.ts";
-import { writingMessages } from "../report-content/writing.messages.ts";
+import { writingMessages } from "../achievement-report/writing.messages.ts";
 import type { NominationObstacle } from "./eligibility.rules.ts";
 
 export const startMessages = defineMessages({

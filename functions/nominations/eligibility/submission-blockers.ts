@@ -9,10 +9,10 @@ import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/che
 import { loadSubmittedAwards } from "../dossier/season-nominations.ts";
 import { loadPastAwards } from "./past-awards.ts";
 import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
-import { loadScoringScale } from "../scoring/scoring-scale.ts";
+import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { checkEligibility, type NominationObstacle, unitObstacles } from "./eligibility.rules.ts";
 import { findRevokedAwardLines } from "./new-nomination.rules.ts";
-import { listConfirmableFacts } from "../report-content/writing.rules.ts";
+import { listConfirmableFacts } from "../achievement-report/writing.rules.ts";
 
 /**
  * Loads the gaps and obstacles that block a dossier's submission. A returned dossier may be

@@ -18,9 +18,9 @@ import {
   formatFigureChange,
   type MissingAnswer,
   findMissingAnswers,
-} from "../report-content/report.rules.ts";
+} from "../achievement-report/report.rules.ts";
 import { formatFigure } from "../../platform/pure/number-input.ts";
-import { parseReportedFigures } from "../report-content/reported-figures.rules.ts";
+import { parseReportedFigures } from "../achievement-report/reported-figures.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
 import { letterMessages } from "./letter.messages.ts";
@@ -31,8 +31,8 @@ import {
   buildSubmissionLetter,
   type SubmissionDocumentInput,
 } from "./submission-letter.rules.ts";
-import type { NominationFilesUpdate } from "../files/files.rules.ts";
-import { sumScoreColumn } from "../scoring/scores.rules.ts";
+import type { NominationFilesUpdate } from "../documents/files.rules.ts";
+import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { unprintableError } from "../../platform/messages/unprintable.messages.ts";
 
 const messages = letterMessages.report;

@@ -11,14 +11,14 @@ import { TaskList, type Task } from "../../platform/components/task-list.tsx";
 import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
-import { UnlistedNotice } from "../dossier-view/unlisted.page.tsx";
+import { UnlistedNotice } from "../dossier/view/unlisted.page.tsx";
 import { listMessages } from "./list.messages.ts";
 import { type UnitRegistration, RegistrationNotices } from "./registrations.page.tsx";
 import { collapseLists, currentListId, type NominationGroups } from "./nomination-groups.rules.ts";
 import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
-import { RouteDots } from "../evidence/route-dots.page.tsx";
+import { RouteDots } from "../dossier/view/route-dots.page.tsx";
 import { PageLinks } from "../../platform/components/page-links.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 

@@ -1,6 +1,6 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import { submittedListId } from "../dossier/people-list.rules.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
 
 /** An organisation's nominations, grouped by whether they need its action. */
 export type NominationGroups = {

@@ -11,9 +11,9 @@ import {
   normalisePersonName,
   normaliseUnitForMatch,
 } from "../../../schemas/values/normalise-text.ts";
-import type { DetailError } from "../report-content/details.rules.ts";
+import type { DetailError } from "../achievement-report/details.rules.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
-import { isMeritTooLong } from "../report-content/merit.rules.ts";
+import { isMeritTooLong } from "../achievement-report/merit.rules.ts";
 import { checkEligibility, type NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
 

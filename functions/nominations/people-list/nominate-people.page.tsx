@@ -15,7 +15,7 @@ import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rule
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
 import { listMessages } from "../list/list.messages.ts";
-import { meritMessages } from "../report-content/merit.messages.ts";
+import { meritMessages } from "../achievement-report/merit.messages.ts";
 import { bySheetMessages } from "./people-list.messages.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 

@@ -1,9 +1,9 @@
 import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
-import { formatDetailError } from "../report-content/describe.messages.ts";
+import { formatDetailError } from "../achievement-report/describe.messages.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
-import { meritMessages } from "../report-content/merit.messages.ts";
+import { meritMessages } from "../achievement-report/merit.messages.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
 import type { PeopleColumn, PersonProblem } from "./check-people.rules.ts";
 

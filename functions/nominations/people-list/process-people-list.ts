@@ -9,10 +9,10 @@ import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import { nominationIdForRow, addSharedDocuments } from "../dossier/people-list.rules.ts";
+import { nominationIdForRow, addSharedDocuments } from "./people-list.rules.ts";
 import { buildDraftNomination } from "../eligibility/new-nomination.rules.ts";
 import { loadSeasonNominations } from "../dossier/season-nominations.ts";
-import { submitDossier } from "../routing/submit-dossier.ts";
+import { submitDossier } from "../submit/submit-dossier.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 
 export type PeopleListDeps = Parameters<typeof submitDossier>[0] & Pick<Deps, "peopleLists">;

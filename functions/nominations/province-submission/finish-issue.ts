@@ -5,8 +5,8 @@ import { canBeSubmitted } from "../../../schemas/submissions/unsubmitted.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildSubmissionReference, uploadsOfPart } from "../dossier/province-submission.rules.ts";
-import { completeDispatch } from "../routing/complete-dispatch.ts";
+import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
+import { completeDispatch } from "../stages/complete-dispatch.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer } from "./answers/apply-answer.ts";
 import type { IssueFault } from "./submission-forms.rules.ts";
 

@@ -8,7 +8,7 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { getUploadStatus, uploadReturnQuery } from "../files/files.rules.ts";
+import { getUploadStatus, uploadReturnQuery } from "../documents/files.rules.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage } from "./issue-submission.page.tsx";
@@ -18,7 +18,7 @@ import {
   type SubmissionPart,
   submissionSlots,
   uploadsOfPart,
-} from "../dossier/province-submission.rules.ts";
+} from "./province-submission.rules.ts";
 import { type IssueFault, issueForm, preventsIssue } from "./submission-forms.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 

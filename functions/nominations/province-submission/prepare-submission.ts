@@ -18,7 +18,7 @@ import { pagePathname } from "../../platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
-import { getSubmissionKind } from "../dossier/province-submission.rules.ts";
+import { getSubmissionKind } from "./province-submission.rules.ts";
 import { drawAndStore, type DrawDeps } from "./draw/draw-and-store.ts";
 import { getDefaultAddressee } from "./draw/submission-document.rules.ts";
 import { type AwaitingGroup, SubmissionsPage } from "./prepare-submission.page.tsx";

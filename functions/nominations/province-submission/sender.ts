@@ -7,9 +7,9 @@ import type { PageRequest } from "../../platform/page.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveReviewerLink } from "../routing/resolve-review-link.ts";
-import { loadReviewingSeats } from "../waiting/pending-work.ts";
-import { pendingReviewsUrl } from "../waiting/waiting.rules.ts";
+import { resolveReviewerLink } from "../review/resolve-review-link.ts";
+import { loadReviewingSeats } from "../stages/pending-work.ts";
+import { pendingReviewsUrl } from "../stages/waiting.rules.ts";
 
 export type SenderSeat = Seat & Pick<Extract<Actor, { kind: "person" }>, "personId">;
 

@@ -8,7 +8,7 @@ import {
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
-import { getSubmissionCode } from "../dossier/province-submission.rules.ts";
+import { getSubmissionCode } from "./province-submission.rules.ts";
 import { getSubmissionMessages, type SubmissionMessages } from "./submission.messages.ts";
 import { findUnprintableTexts } from "../../../schemas/values/printable.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";

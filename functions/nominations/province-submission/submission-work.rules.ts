@@ -6,7 +6,7 @@ import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
 import { deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { aboutNomination, aboutStage, currentStageName } from "../dossier/dossier-work.rules.ts";
-import { formatSubmissionNumber } from "../dossier/province-submission.rules.ts";
+import { formatSubmissionNumber } from "./province-submission.rules.ts";
 
 /**
  * A missing submission stops nothing, so it has no deadline. The province is asked after its

@@ -23,12 +23,12 @@ import {
   submissionSlots,
   type UploadPart,
   uploadsOfPart,
-} from "../dossier/province-submission.rules.ts";
+} from "./province-submission.rules.ts";
 import { formatSubmissionName } from "../dossier/submission-facts.messages.ts";
-import { filesMessages } from "../files/files.messages.ts";
-import type { UploadStatus } from "../files/files.rules.ts";
-import { maxFilesInSlot } from "../files/pages.rules.ts";
-import { describeFileRefusal } from "../files/refusals.messages.ts";
+import { filesMessages } from "../documents/files.messages.ts";
+import type { UploadStatus } from "../documents/files.rules.ts";
+import { maxFilesInSlot } from "../documents/pages.rules.ts";
+import { describeFileRefusal } from "../documents/refusals.messages.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
 export type SubmissionProps = {

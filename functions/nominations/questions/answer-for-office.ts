@@ -9,8 +9,8 @@ import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
 import { buildAnswerMails } from "./handle-unit-answer.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
-import { extractConsultations } from "../consultation/offices.rules.ts";
-import { officeMessages } from "../consultation/offices.messages.ts";
+import { extractConsultations } from "./offices.rules.ts";
+import { officeMessages } from "./offices.messages.ts";
 import { recordQuestionOrAnswer } from "./record-question.ts";
 import { officeAnswerForm } from "./ask-forms.rules.ts";
 

@@ -5,9 +5,9 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLinkToReview, reviewAddressFromParams } from "../routing/resolve-review-link.ts";
-import { loadRecusalCheck } from "../routing/recusals.ts";
-import { outdatedLinkReason } from "../waiting/waiting.rules.ts";
+import { resolveLinkToReview, reviewAddressFromParams } from "../review/resolve-review-link.ts";
+import { loadRecusalCheck } from "../stages/recusals.ts";
+import { outdatedLinkReason } from "../stages/waiting.rules.ts";
 import { askUnitOrOffice } from "./ask-office.ts";
 
 const dependencies = [

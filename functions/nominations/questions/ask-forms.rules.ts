@@ -5,9 +5,9 @@ import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
-import { officeMessages } from "../consultation/offices.messages.ts";
-import { officeVerdicts } from "../consultation/offices.rules.ts";
-import { questionMessages } from "../consultation/questions.messages.ts";
+import { officeMessages } from "./offices.messages.ts";
+import { officeVerdicts } from "./offices.rules.ts";
+import { questionMessages } from "./questions.messages.ts";
 
 const maxQuestionChars = 1000;
 const maxAnswerChars = 2000;

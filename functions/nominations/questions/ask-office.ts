@@ -16,7 +16,7 @@ import {
   type OfficeConsultation,
   extractConsultations,
   officeRecipientId,
-} from "../consultation/offices.rules.ts";
+} from "./offices.rules.ts";
 import { type ReminderTag, officeAskedMail } from "./questions.mails.ts";
 import { recordQuestionOrAnswer, type QuestionParticipant } from "./record-question.ts";
 import { officeQuestionForm } from "./ask-forms.rules.ts";

@@ -7,7 +7,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { extractQuestions } from "../consultation/questions.rules.ts";
+import { extractQuestions } from "./questions.rules.ts";
 import { buildMailsForHolders } from "../dossier/recipients.ts";
 import { AskUnitPage } from "./ask.page.tsx";
 import { questionAskedMail } from "./questions.mails.ts";

@@ -2,7 +2,7 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { extractQuestions, type QuestionAddressee } from "../consultation/questions.rules.ts";
+import { extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
 import { AnswerQuestionsPage } from "./answer.page.tsx";
 import type { QuestionDeps } from "./ask-unit.ts";
 import { questionAnsweredMail } from "./questions.mails.ts";

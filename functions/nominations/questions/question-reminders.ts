@@ -7,7 +7,7 @@ import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { type QuestionDeps, buildUnitQuestionMails } from "./ask-unit.ts";
 import { buildOfficeQuestionMail } from "./ask-office.ts";
-import { findUnansweredQuestions } from "../consultation/offices.rules.ts";
+import { findUnansweredQuestions } from "./offices.rules.ts";
 
 /**
  * Builds reminder emails for the questions asked during a stage that are still unanswered, once per

@@ -2,7 +2,7 @@ import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
-import { extractQuestions } from "../consultation/questions.rules.ts";
+import { extractQuestions } from "./questions.rules.ts";
 import { aboutLink, aboutNomination } from "../dossier/dossier-work.rules.ts";
 
 /** A unit's link answers all its open questions; an outside office has one link for each. */

@@ -12,7 +12,7 @@ import {
   paragraph,
   withoutDueDate,
 } from "../dossier/nomination.mails.ts";
-import type { QuestionAddressee } from "../consultation/questions.rules.ts";
+import type { QuestionAddressee } from "./questions.rules.ts";
 
 /**
  * Marks an email as a reminder of an unanswered question. `again` becomes part of the email's id

@@ -7,11 +7,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import {
-  type Question,
-  extractQuestions,
-  type QuestionAddressee,
-} from "../consultation/questions.rules.ts";
+import { type Question, extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
 
 /** The person who asks or answers a question, and the seat in which they act. */
 export type QuestionParticipant = {

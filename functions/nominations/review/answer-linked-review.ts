@@ -5,8 +5,8 @@ import { showDeadLink } from "../../auth/dead-link.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { resolveReviewerLink } from "../routing/resolve-review-link.ts";
-import { reviewPathOfLink } from "../waiting/waiting.rules.ts";
+import { resolveReviewerLink } from "./resolve-review-link.ts";
+import { reviewPathOfLink } from "../stages/waiting.rules.ts";
 import { AnswerRefusedPage } from "./answer-refused.page.tsx";
 import { reviewDossier } from "./review-dossier.ts";
 

@@ -2,18 +2,18 @@ import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossie
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { extractConsultations } from "../consultation/offices.rules.ts";
-import { findDoubts } from "../report-content/doubts.rules.ts";
+import { extractConsultations } from "../questions/offices.rules.ts";
+import { findDoubts } from "../achievement-report/doubts.rules.ts";
 import { loadPastAwards } from "../eligibility/past-awards.ts";
 import { findSignedPledge } from "../../campaigns/find-pledge.ts";
-import { extractQuestions } from "../consultation/questions.rules.ts";
-import { extractAnsweredObjections } from "../consultation/objections.rules.ts";
-import { filesOfVersion } from "../files/file-order.rules.ts";
+import { extractQuestions } from "../questions/questions.rules.ts";
+import { extractAnsweredObjections } from "../dossier/objections.rules.ts";
+import { filesOfVersion } from "../documents/file-order.rules.ts";
 import type { ReviewContext } from "./load-review.ts";
 import type { ReviewContent } from "./review-content.rules.ts";
-import { extractCitations } from "../report-content/citations.rules.ts";
-import { loadResubmission } from "../evidence/load-resubmission.ts";
-import { listStageResults } from "../evidence/stage-results.rules.ts";
+import { extractCitations } from "../achievement-report/citations.rules.ts";
+import { loadResubmission } from "../dossier/view/load-resubmission.ts";
+import { listStageResults } from "../dossier/view/stage-results.rules.ts";
 
 /**
  * Gathers what a reviewer reads: the bound version, the history, and what is doubtful in it.

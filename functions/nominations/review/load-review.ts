@@ -4,13 +4,9 @@ import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { DeadLinkReason, LinkDeps } from "../../auth/resolve-link.ts";
-import { resolveLinkToReview, type ReviewAddress } from "../routing/resolve-review-link.ts";
-import { loadRecusalCheck } from "../routing/recusals.ts";
-import {
-  outdatedLinkReason,
-  parseReviewPath,
-  isStageReassigned,
-} from "../waiting/waiting.rules.ts";
+import { resolveLinkToReview, type ReviewAddress } from "./resolve-review-link.ts";
+import { loadRecusalCheck } from "../stages/recusals.ts";
+import { outdatedLinkReason, parseReviewPath, isStageReassigned } from "../stages/waiting.rules.ts";
 
 /**
  * One review: the reviewer's link, the nomination and the stage record that the link is bound to.

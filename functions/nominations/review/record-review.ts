@@ -1,10 +1,10 @@
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { recordAnswerAndResume } from "../routing/answer-stage.ts";
+import { recordAnswerAndResume } from "../stages/answer-stage.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
-import { sumScoreColumn, withGivenPoints } from "../scoring/scores.rules.ts";
-import { outdatedLinkReason } from "../waiting/waiting.rules.ts";
+import { sumScoreColumn, withGivenPoints } from "../scores/scores.rules.ts";
+import { outdatedLinkReason } from "../stages/waiting.rules.ts";
 import type { ReviewContext } from "./load-review.ts";
 import { type ReviewAnswer, toStageOutcome } from "./review.rules.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";

@@ -9,10 +9,10 @@ import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
-import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
+import { pendingReviewMessages } from "../stages/waiting.messages.ts";
 import type { RecordedReview } from "./review-content.rules.ts";
 import { nextStageTitle } from "./review.rules.ts";
-import { reviewMessages } from "../dossier-view/review.messages.ts";
+import { reviewMessages } from "./review.messages.ts";
 import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 

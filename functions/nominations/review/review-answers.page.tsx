@@ -3,10 +3,10 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
-import { PointsFields } from "../dossier-view/scores.page.tsx";
+import { PointsFields } from "../dossier/view/scores.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
 import { nextStageTitle, listReturnableParts, requiresScore } from "./review.rules.ts";
-import { reviewMessages } from "../dossier-view/review.messages.ts";
+import { reviewMessages } from "./review.messages.ts";
 
 type Props = {
   readonly content: ReviewContent;

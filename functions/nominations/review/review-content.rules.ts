@@ -5,12 +5,12 @@ import type { Pledge } from "../../../schemas/registry/pledge.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { PastAward } from "../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import type { OfficeConsultation } from "../consultation/offices.rules.ts";
-import type { Doubt } from "../report-content/doubts.rules.ts";
-import type { AnsweredObjection } from "../consultation/objections.rules.ts";
-import type { Question } from "../consultation/questions.rules.ts";
-import type { Resubmission } from "../evidence/resubmission.rules.ts";
-import type { StageResult } from "../evidence/stage-results.rules.ts";
+import type { OfficeConsultation } from "../questions/offices.rules.ts";
+import type { Doubt } from "../achievement-report/doubts.rules.ts";
+import type { AnsweredObjection } from "../dossier/objections.rules.ts";
+import type { Question } from "../questions/questions.rules.ts";
+import type { Resubmission } from "../dossier/view/resubmission.rules.ts";
+import type { StageResult } from "../dossier/view/stage-results.rules.ts";
 
 export type ReviewContent = {
   readonly nomination: Nomination;

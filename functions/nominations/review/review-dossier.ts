@@ -7,9 +7,9 @@ import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resumeWorkflow } from "../routing/answer-stage.ts";
+import { resumeWorkflow } from "../stages/answer-stage.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { reviewAddressFromParams } from "../routing/resolve-review-link.ts";
+import { reviewAddressFromParams } from "./resolve-review-link.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import {
   isSingleDossierLink,
@@ -17,8 +17,8 @@ import {
   nextReviewPath,
   buildReviewPath,
   parseReviewPath,
-} from "../waiting/waiting.rules.ts";
-import { loadReviewQueue } from "../waiting/pending-work.ts";
+} from "../stages/waiting.rules.ts";
+import { loadReviewQueue } from "../stages/pending-work.ts";
 import { checkReviewAccess, loadReviewRecords, type ReviewContext } from "./load-review.ts";
 import { isRepeatedAnswer, recordReview } from "./record-review.ts";
 import { loadReviewContent } from "./load-review-content.ts";

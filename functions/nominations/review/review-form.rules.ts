@@ -11,9 +11,9 @@ import {
   pointsFields,
   toGivenPoints,
   wholePoints,
-} from "../scoring/points-form.rules.ts";
+} from "../scores/points-form.rules.ts";
 import { reviewListMessages } from "./list/review-list.messages.ts";
-import { reviewMessages } from "../dossier-view/review.messages.ts";
+import { reviewMessages } from "./review.messages.ts";
 import {
   listReturnableParts,
   requiresScore,

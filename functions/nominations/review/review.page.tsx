@@ -12,10 +12,10 @@ import { FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { officeMessages } from "../consultation/offices.messages.ts";
-import { questionMessages } from "../consultation/questions.messages.ts";
-import { DoubtNotice, AnswerRecordedNotice } from "../dossier-view/dossier-parts.page.tsx";
-import { DossierReading } from "../dossier-view/dossier-reading.page.tsx";
+import { officeMessages } from "../questions/offices.messages.ts";
+import { questionMessages } from "../questions/questions.messages.ts";
+import { DoubtNotice, AnswerRecordedNotice } from "../dossier/view/dossier-parts.page.tsx";
+import { DossierReading } from "../dossier/view/dossier-reading.page.tsx";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
 import { onHoldSince } from "../eligibility/freeze.rules.ts";
 import {
@@ -23,13 +23,13 @@ import {
   PublicObjections,
   QuestionList,
   AnswerObjectionLink,
-} from "../dossier-view/questions.page.tsx";
-import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
-import { pendingDueDate, pendingReviewsUrl } from "../waiting/waiting.rules.ts";
+} from "../dossier/view/questions.page.tsx";
+import { pendingReviewMessages } from "../stages/waiting.messages.ts";
+import { pendingDueDate, pendingReviewsUrl } from "../stages/waiting.rules.ts";
 import { ReviewAnswers } from "./review-answers.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
-import { reviewMessages } from "../dossier-view/review.messages.ts";
-import { ResubmissionCard } from "../evidence/resubmission.page.tsx";
+import { reviewMessages } from "./review.messages.ts";
+import { ResubmissionCard } from "../dossier/view/resubmission.page.tsx";
 
 type SectionProps = { readonly content: ReviewContent };
 

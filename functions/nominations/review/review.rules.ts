@@ -10,7 +10,7 @@ import type {
 import type { Language } from "../../../schemas/primitives.ts";
 import type { AwardedPoints } from "../../../schemas/nominations/scores.ts";
 import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
-import { reviewMessages } from "../dossier-view/review.messages.ts";
+import { reviewMessages } from "./review.messages.ts";
 
 /** A reviewer's validated answer: approve, return or reject. */
 export type ReviewAnswer =

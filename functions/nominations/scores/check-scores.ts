@@ -9,10 +9,10 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { currentFiles } from "../files/file-order.rules.ts";
+import { currentFiles } from "../documents/file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
-import { crossCheckForm, toGivenPoints } from "../scoring/points-form.rules.ts";
-import { sumScoreColumn, withGivenPoints } from "../scoring/scores.rules.ts";
+import { crossCheckForm, toGivenPoints } from "./points-form.rules.ts";
+import { sumScoreColumn, withGivenPoints } from "./scores.rules.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 

@@ -7,7 +7,7 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
-import { redirectToSubmittedFile } from "../files/redirect-to-submitted-file.ts";
+import { redirectToSubmittedFile } from "../documents/redirect-to-submitted-file.ts";
 
 const dependencies = [
   providers.clock,

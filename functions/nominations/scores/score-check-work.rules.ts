@@ -1,7 +1,7 @@
 import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import { aboutLink, aboutNomination } from "../dossier/dossier-work.rules.ts";
-import { sumScoreColumn } from "../scoring/scores.rules.ts";
+import { sumScoreColumn } from "./scores.rules.ts";
 
 export function scoreCheckWork({ link, dossier }: WorkRecords["link"]): Obligation<"scores">[] {
   if (link.purpose !== "scores" || !dossier) return [];

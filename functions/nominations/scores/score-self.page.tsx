@@ -6,10 +6,10 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier-view/dossier-parts.page.tsx";
-import { CriterionFields } from "../dossier-view/scores.page.tsx";
+import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
+import { CriterionFields } from "../dossier/view/scores.page.tsx";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
-import { getScaleMessages, scoreMessages } from "../scoring/scores.messages.ts";
+import { getScaleMessages, scoreMessages } from "./scores.messages.ts";
 import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 

@@ -10,15 +10,15 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { changeDraft, refuseSealed } from "../dossier/change-draft.ts";
 import { type NominationUpdate, isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
-import { loadScoringScale } from "../scoring/scoring-scale.ts";
+import { loadScoringScale } from "./scoring-scale.ts";
 import {
   confirmedDocuments,
   findConfirmingHead,
   removeConfirmedDocuments,
 } from "../letters/report-documents.rules.ts";
 import { ScoreSelfPage } from "./score-self.page.tsx";
-import { parseSelfScores, updateSelfScores, sumScoreColumn } from "../scoring/scores.rules.ts";
-import { formatScoreError } from "../scoring/scores.messages.ts";
+import { parseSelfScores, updateSelfScores, sumScoreColumn } from "./scores.rules.ts";
+import { formatScoreError } from "./scores.messages.ts";
 import { selfScoreForm, toSelfScoreTexts } from "./self-score-form.rules.ts";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry];

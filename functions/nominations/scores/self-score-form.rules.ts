@@ -3,8 +3,8 @@ import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type Fields } from "../../platform/forms/form.rules.ts";
-import { scoreMessages } from "../scoring/scores.messages.ts";
-import { maxScoreTextChars, pointsField } from "../scoring/scores.rules.ts";
+import { scoreMessages } from "./scores.messages.ts";
+import { maxScoreTextChars, pointsField } from "./scores.rules.ts";
 
 /** The form on which a unit scores itself: three fields per criterion. */
 export const selfScoreForm = (language: Language, { criteria }: Pick<ScoringScale, "criteria">) => {

@@ -10,8 +10,8 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { listDecidedMail } from "../dossier/people-list.mails.ts";
-import { submittedListId } from "../dossier/people-list.rules.ts";
+import { listDecidedMail } from "../people-list/people-list.mails.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
 import { buildMailsForOfficers } from "../dossier/recipients.ts";
 import { nominationEndedMail } from "./stages.mails.ts";
 

@@ -13,7 +13,7 @@ import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resumeWorkflow } from "../routing/answer-stage.ts";
+import { resumeWorkflow } from "./answer-stage.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 
 /** The holder, kind and due date of a stage that is being opened. */

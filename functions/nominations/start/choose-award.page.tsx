@@ -14,7 +14,7 @@ import {
 import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
-import { UnpledgedNotice } from "../dossier-view/unpledged.page.tsx";
+import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
 
 type OfferedSeason = {
   readonly season: Season;

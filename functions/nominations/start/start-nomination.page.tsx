@@ -18,7 +18,7 @@ import { Form, FormField, FormProblems } from "../../platform/forms/form.page.ts
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { nameScaleOwner } from "../scoring/scores.messages.ts";
+import { nameScaleOwner } from "../scores/scores.messages.ts";
 
 type Props = {
   readonly season: Season;

@@ -16,7 +16,7 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import { loadScoringScale } from "../scoring/scoring-scale.ts";
+import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { createDraftNomination } from "./create-draft.ts";
 import { chooseAward, loadOwners } from "./choose-award.ts";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";

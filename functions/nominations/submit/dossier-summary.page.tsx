@@ -11,16 +11,16 @@ import {
   type SlotEntry,
   slotEditPath,
 } from "../dossier/checklist.rules.ts";
-import { detailFieldUrl } from "../report-content/parts.rules.ts";
+import { detailFieldUrl } from "../achievement-report/parts.rules.ts";
 import { dossierMessages, detailFieldLabel } from "../dossier/dossier.messages.ts";
 import {
   type DetailField,
   getNominationDetails,
   editableFields,
 } from "../dossier/editing.rules.ts";
-import { meritRows } from "../dossier-view/merit.page.tsx";
-import { sumScoreColumn } from "../scoring/scores.rules.ts";
-import { scoreMessages } from "../scoring/scores.messages.ts";
+import { meritRows } from "../dossier/view/merit.page.tsx";
+import { sumScoreColumn } from "../scores/scores.rules.ts";
+import { scoreMessages } from "../scores/scores.messages.ts";
 import { submitMessages } from "./submit.messages.ts";
 
 type Props = {

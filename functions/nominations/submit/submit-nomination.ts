@@ -11,14 +11,14 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
-import { findDoubts } from "../report-content/doubts.rules.ts";
+import { findDoubts } from "../achievement-report/doubts.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
-import { determineNextHolder } from "../routing/next-holder.ts";
-import { loadScoringScale } from "../scoring/scoring-scale.ts";
-import { getStageRoute } from "../routing/routes.rules.ts";
+import { determineNextHolder } from "../stages/next-holder.ts";
+import { loadScoringScale } from "../scores/scoring-scale.ts";
+import { getStageRoute } from "../stages/routes.rules.ts";
 import { loadSubmissionBlockers, prefetchCampaign } from "../eligibility/submission-blockers.ts";
-import { submitDossier, type SubmitDossierDeps } from "../routing/submit-dossier.ts";
+import { submitDossier, type SubmitDossierDeps } from "./submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 
 /** Shows a dossier for a final check (GET) and submits it (POST). */

@@ -1,12 +1,12 @@
 import * as providers from "../../adapters/providers.ts";
-import { alignSignatureDeadline } from "../../decisions/signer/align-signature-deadline.ts";
+import { alignSignatureDeadline } from "../../decisions/sign/align-signature-deadline.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../../nominations/dossier/find-nomination.ts";
-import { extractAnsweredObjections } from "../../nominations/consultation/objections.rules.ts";
+import { extractAnsweredObjections } from "../../nominations/dossier/objections.rules.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
 import { objectionAnswerForm } from "./answer.rules.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";

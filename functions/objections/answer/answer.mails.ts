@@ -4,8 +4,8 @@ import type { Objection } from "../../../schemas/nominations/objection.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { awardName, paragraph } from "../../nominations/dossier/nomination.mails.ts";
-import type { ObjectionFinding } from "../../nominations/consultation/objections.rules.ts";
-import { objectionMessages } from "../../nominations/consultation/objections.messages.ts";
+import type { ObjectionFinding } from "../../nominations/dossier/objections.rules.ts";
+import { objectionMessages } from "../../nominations/dossier/objections.messages.ts";
 
 /**
  * Builds the email that answers an objector. It is not linked to the nomination, because readers of

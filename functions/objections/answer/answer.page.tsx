@@ -13,8 +13,8 @@ import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { AnsweredObjection } from "../../nominations/consultation/objections.rules.ts";
-import { ObjectionList } from "../../nominations/dossier-view/questions.page.tsx";
+import type { AnsweredObjection } from "../../nominations/dossier/objections.rules.ts";
+import { ObjectionList } from "../../nominations/dossier/view/questions.page.tsx";
 import type { objectionAnswerForm } from "./answer.rules.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
 

@@ -1,8 +1,8 @@
 import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { objectionMessages } from "../../nominations/consultation/objections.messages.ts";
-import { objectionFindings } from "../../nominations/consultation/objections.rules.ts";
+import { objectionMessages } from "../../nominations/dossier/objections.messages.ts";
+import { objectionFindings } from "../../nominations/dossier/objections.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";

@@ -4,7 +4,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { resumeAfterHold } from "../../nominations/eligibility/freeze.rules.ts";
-import type { ObjectionFinding } from "../../nominations/consultation/objections.rules.ts";
+import type { ObjectionFinding } from "../../nominations/dossier/objections.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { objectionAnswerMail } from "./answer.mails.ts";
 import { hasSameAnswer, selectObjectionsToAnswer } from "./answer.rules.ts";

@@ -6,7 +6,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { isPublished } from "../../nominations/consultation/objections.rules.ts";
+import { isPublished } from "../../nominations/dossier/objections.rules.ts";
 import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
 import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
 import { sendVerificationCode, redeemVerificationCode } from "../../auth/verify-email.ts";

@@ -1,7 +1,7 @@
 import type { ObjectionInput } from "../../../schemas/nominations/objection.ts";
 import { normaliseMailbox } from "../../platform/pure/people/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { isPublished } from "../../nominations/consultation/objections.rules.ts";
+import { isPublished } from "../../nominations/dossier/objections.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /**

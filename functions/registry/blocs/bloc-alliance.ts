@@ -3,7 +3,7 @@ import type { Viewer } from "../../platform/pure/page-context.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { assertUnchanged } from "../editing/assert-unchanged.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
 import type { BlocYear } from "./bloc.rules.ts";
 
 /** Loads the alliance that the viewer reviews for: the one in `?alliance=`, or else the first. */

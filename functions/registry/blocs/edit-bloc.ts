@@ -13,7 +13,7 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { blocsPath } from "../../votes/session/bloc-paths.rules.ts";
-import { isEditableOrganisation } from "../units/organisation.rules.ts";
+import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 import { findReviewedAlliance, parseBlocYear, saveBlocs } from "./bloc-alliance.ts";
 import { blocForm, checkBloc } from "./bloc-form.rules.ts";
 import { BlocPage } from "./bloc.page.tsx";

@@ -12,7 +12,7 @@ import {
 import {
   applyDetailChanges,
   maxDetailChars,
-} from "../../nominations/report-content/details.rules.ts";
+} from "../../nominations/achievement-report/details.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat, findOwnerSeat, findWriterSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";

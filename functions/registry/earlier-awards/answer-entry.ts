@@ -16,7 +16,7 @@ import {
   listEntryActions,
   summariseEntry,
   type UnitScope,
-} from "../units/earlier-award.rules.ts";
+} from "./earlier-award.rules.ts";
 import { confirmOthersOfAnswer, loadGrantedTogether } from "./confirm-together.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";

@@ -7,7 +7,7 @@ import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findConfirmerSeat, summariseEntry } from "../units/earlier-award.rules.ts";
+import { findConfirmerSeat, summariseEntry } from "./earlier-award.rules.ts";
 import { findRecordedDuplicate } from "./load-entries.ts";
 
 type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "registry" | "submissions">;

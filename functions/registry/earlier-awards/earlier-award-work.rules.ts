@@ -6,7 +6,7 @@ import { deadlineFacts } from "../../../schemas/rules/deadline.rules.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { administratorSeat, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
-import { findConfirmerSeat } from "../units/earlier-award.rules.ts";
+import { findConfirmerSeat } from "./earlier-award.rules.ts";
 
 export function earlierAwardWork(
   { entry, unit, allianceId }: WorkRecords["earlierAward"],

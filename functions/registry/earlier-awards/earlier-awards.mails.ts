@@ -3,7 +3,7 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { buildRoleMail, paragraph } from "../people/role-email.mails.ts";
-import { summariseEntry } from "../units/earlier-award.rules.ts";
+import { summariseEntry } from "./earlier-award.rules.ts";
 
 const messages = {
   waiting: {

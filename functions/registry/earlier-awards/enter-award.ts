@@ -16,7 +16,7 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { resolveAwardName } from "../units/earlier-award.rules.ts";
+import { resolveAwardName } from "./earlier-award.rules.ts";
 import { addToDossier } from "./add-to-dossier.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { UnitEntriesPage } from "./entry-lists.page.tsx";

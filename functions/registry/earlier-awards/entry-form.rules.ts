@@ -6,7 +6,7 @@ import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { decisionNumberPattern } from "../../nominations/eligibility/declared-awards.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type FieldInput } from "../../platform/forms/form.rules.ts";
-import { resolveAwardName } from "../units/earlier-award.rules.ts";
+import { resolveAwardName } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 
 /** A longer gap between an award's year and its decision is taken for a typo. */

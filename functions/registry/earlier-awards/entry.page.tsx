@@ -6,7 +6,7 @@ import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { describeFileRefusal } from "../../nominations/files/refusals.messages.ts";
+import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { Button, type ButtonKind } from "../../platform/components/forms/button.tsx";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
@@ -20,7 +20,7 @@ import {
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import type { EntryAction } from "../units/earlier-award.rules.ts";
+import type { EntryAction } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { confirmForm } from "./entry-form.rules.ts";
 import { EntryStateTag } from "./entry-lists.page.tsx";

@@ -6,7 +6,7 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
-import { listEarlierAwardsToConfirm } from "../units/earlier-awards-to-confirm.ts";
+import { listEarlierAwardsToConfirm } from "./earlier-awards-to-confirm.ts";
 import { EntriesToConfirmPage } from "./entry-lists.page.tsx";
 
 const dependencies = [providers.clock, providers.earlierAwards, providers.registry];

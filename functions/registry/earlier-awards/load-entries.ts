@@ -12,7 +12,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findDuplicateAward, findEntrySeat, type UnitScope } from "../units/earlier-award.rules.ts";
+import { findDuplicateAward, findEntrySeat, type UnitScope } from "./earlier-award.rules.ts";
 
 type EntryDeps = Pick<Deps, "clock" | "earlierAwards" | "registry">;
 

@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { listEntryActions } from "../units/earlier-award.rules.ts";
+import { listEntryActions } from "./earlier-award.rules.ts";
 import { loadGrantedTogether } from "./confirm-together.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";

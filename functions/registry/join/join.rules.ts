@@ -5,7 +5,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
-import { registrationNumberField } from "../units/registration-number-field.rules.ts";
+import { registrationNumberField } from "../organisations/registration-number-field.rules.ts";
 import { joinMessages } from "./join.messages.ts";
 
 /** Paths of the join request form and of the page for entering its verification code. */

@@ -11,9 +11,9 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { withErrors, carryInput } from "../../platform/forms/form.rules.ts";
-import { buildJoinApprovalEmails, loadJoinRecord } from "../joining/join-approval.ts";
+import { buildJoinApprovalEmails, loadJoinRecord } from "./join-approval.ts";
 import { startWebSession } from "../../auth/start-web-session.ts";
-import { listDuplicateUnits } from "../units/duplicate-units.ts";
+import { listDuplicateUnits } from "../organisations/duplicate-units.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
 import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
 import { redeemVerificationCode } from "../../auth/verify-email.ts";
@@ -28,7 +28,7 @@ import {
 } from "./join.rules.ts";
 import { joinMessages } from "./join.messages.ts";
 import { loadAsked } from "../../work/load-asked.ts";
-import { joinWork } from "../joining/join-work.rules.ts";
+import { joinWork } from "./join-work.rules.ts";
 
 const dependencies = [
   providers.clock,

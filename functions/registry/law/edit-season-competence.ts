@@ -11,7 +11,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { assertUnchanged } from "../editing/assert-unchanged.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
 import { SeasonCompetencePage } from "./edit-law.page.tsx";
 import { lawMessages } from "./law.messages.ts";
 

@@ -11,8 +11,8 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { ValidityCell } from "../editing/validity-cell.page.tsx";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { ValidityCell } from "../validity-cell.page.tsx";
+import { registryMessages } from "../registry.messages.ts";
 import { lawMessages } from "./law.messages.ts";
 import { describeLegalRow, legalRowKinds } from "./law.rules.ts";
 

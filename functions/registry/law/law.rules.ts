@@ -5,7 +5,7 @@ import type { Language } from "../../../schemas/primitives.ts";
 import { dayBefore, formatShortDate } from "../../../schemas/values/dates.ts";
 import { slugify } from "../../../schemas/values/normalise-text.ts";
 import { formatFigure } from "../../platform/pure/number-input.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { lawMessages } from "./law.messages.ts";
 
 /** The kinds of row, in the order of the page. */

@@ -3,7 +3,7 @@ import type { Organisation } from "../../../schemas/registry/registry.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { planSeatMoves } from "../units/mergers.rules.ts";
+import { planSeatMoves } from "./mergers.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";

@@ -8,7 +8,7 @@ import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { mergeForm } from "./merge.rules.ts";
-import { mergeMessages } from "../units/merge.messages.ts";
+import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
   readonly form: StateOf<typeof mergeForm>;

@@ -6,8 +6,8 @@ import { organisationLineage } from "../../../schemas/rules/award-history.rules.
 import { compareAlliances } from "../../../schemas/values/name-order.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type FormState, type ValuesOf } from "../../platform/forms/form.rules.ts";
-import { reasonField } from "../editing/reason-field.rules.ts";
-import { mergeMessages } from "../units/merge.messages.ts";
+import { reasonField } from "../reason-field.rules.ts";
+import { mergeMessages } from "./merge.messages.ts";
 
 /** Returns the ids of the alliances that the form does not offer: those not in force, or ending. */
 export const listUnmergeable = (alliances: readonly Organisation[], day: LocalDate): string[] =>

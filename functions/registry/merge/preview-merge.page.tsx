@@ -7,10 +7,10 @@ import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
-import { mergeMessages } from "../units/merge.messages.ts";
+import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
   readonly successor: Organisation;

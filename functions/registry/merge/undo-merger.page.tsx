@@ -9,7 +9,7 @@ import type { Merger } from "../../../schemas/rules/registry/merger.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import { mergeMessages } from "../units/merge.messages.ts";
+import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
   readonly merges: Merger;

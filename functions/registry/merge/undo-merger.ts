@@ -10,7 +10,7 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/registry/merger.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { proposeChange } from "../proposals/propose-change.ts";
+import { proposeChange } from "../second-approval/propose-change.ts";
 import { undoMergerForm } from "./merge.rules.ts";
 import { UndoMergerPage } from "./undo-merger.page.tsx";
 

@@ -20,16 +20,16 @@ import {
   managerActor,
   requireManagedOrganisation,
   loadManagedProvinces,
-} from "../units/managed-provinces.ts";
-import { assertUnchanged } from "../editing/assert-unchanged.ts";
-import { listDuplicateUnits } from "../units/duplicate-units.ts";
+} from "./managed-provinces.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
+import { listDuplicateUnits } from "./duplicate-units.ts";
 import { OrganisationPage } from "./organisation.page.tsx";
 import {
   isEditableOrganisation,
   withNewName,
   organisationForm,
   toOrganisationDetails,
-} from "../units/organisation.rules.ts";
+} from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 
 const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry];

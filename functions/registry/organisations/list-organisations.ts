@@ -7,7 +7,7 @@ import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { loadManagedProvinces } from "../units/managed-provinces.ts";
+import { loadManagedProvinces } from "./managed-provinces.ts";
 import {
   type PendingJoinRequests,
   maxUnitsShown,

@@ -13,10 +13,10 @@ import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import { assignableRoles } from "../seats/appoint.rules.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
-import { describeUnit } from "../units/describe-unit.messages.ts";
-import { isEditableOrganisation } from "../units/organisation.rules.ts";
+import { assignableRoles } from "../seats/appoint/appoint.rules.ts";
+import { registryMessages } from "../registry.messages.ts";
+import { describeUnit } from "./describe-unit.messages.ts";
+import { isEditableOrganisation } from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 
 type Props = {

@@ -7,7 +7,7 @@ import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

@@ -3,7 +3,7 @@ import type { Organisation, Person, RoleName } from "../../../schemas/registry/r
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { buildRoleMail } from "./role-email.mails.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {

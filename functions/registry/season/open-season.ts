@@ -9,7 +9,7 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { assertUnchanged } from "../editing/assert-unchanged.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
 import { resolveCampaign } from "../../campaigns/choose-campaign.rules.ts";
 import { SeasonPage } from "./season.page.tsx";
 import { firstSeasonForm, nextSeasonForm, seasonForm, toSeason } from "./season.rules.ts";

@@ -2,7 +2,7 @@ import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import { reasonField } from "../editing/reason-field.rules.ts";
+import { reasonField } from "../reason-field.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 
 /** Returns whether a season has opened, after which its opening date is fixed. */

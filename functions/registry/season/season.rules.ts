@@ -11,7 +11,7 @@ import {
   campaignFields,
   checkNewCampaign,
 } from "../../campaigns/choose-campaign.rules.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import {
   opensBeforeYear,
   pledgeField,

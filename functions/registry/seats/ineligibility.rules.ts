@@ -5,7 +5,7 @@ import type {
   RoleName,
 } from "../../../schemas/registry/registry.ts";
 import { normalisePersonForSearch } from "../../../schemas/values/normalise-text.ts";
-import { isEditableOrganisation } from "../units/organisation.rules.ts";
+import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 
 /**
  * Reason that a person cannot be given a role. `named`: the address is registered under another

@@ -1,10 +1,10 @@
-import { standInRow } from "./stand-in.rules.ts";
+import { standInRow } from "./stand-in/stand-in.rules.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { messages, buildRoleMail, paragraph } from "../people/role-email.mails.ts";
 
 const roleName = ({ role }: Seat) => registryMessages.vi.roleNames[role];

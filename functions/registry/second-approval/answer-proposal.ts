@@ -9,13 +9,13 @@ import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "../../platform/
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
-import { seatEndingRefusedMail } from "../seats/ending.mails.ts";
-import { mergerRefusedMail } from "../units/merger.mails.ts";
-import { loadProposalState } from "../proposals/proposal-state.ts";
-import { regulationRefusedMail } from "../vote-rules/regulation.mails.ts";
-import { simulateRegulation } from "../vote-rules/simulate-regulation.ts";
+import { seatEndingRefusedMail } from "../seats/end-role/ending.mails.ts";
+import { mergerRefusedMail } from "../merge/merger.mails.ts";
+import { loadProposalState } from "./proposal-state.ts";
+import { regulationRefusedMail } from "../vote-regulations/regulation.mails.ts";
+import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
 import { seatRefusedMail } from "../seats/seat-changes.mails.ts";
-import { findSecondApprovers } from "../proposals/second-approval.ts";
+import { findSecondApprovers } from "./second-approval.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { proposalForm } from "./proposal-form.rules.ts";
 import {

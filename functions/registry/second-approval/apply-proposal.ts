@@ -13,14 +13,18 @@ import {
   followUpOnCorrection,
   saveCorrection,
 } from "../people/correct-record.ts";
-import { endSeat } from "../seats/end-seat.ts";
+import { endSeat } from "../seats/end-role/end-seat.ts";
 import { assignRoles } from "../seats/assign-roles.ts";
-import { followUpOnHandOver, handOverSeat, seatChangeLogFacts } from "../seats/hand-over-seat.ts";
-import { loadProposalState } from "../proposals/proposal-state.ts";
-import { nonSeatLogFacts } from "../proposals/propose-change.ts";
-import { regulationAgreedMail } from "../vote-rules/regulation.mails.ts";
-import { regulationLogFacts } from "../vote-rules/regulation.rules.ts";
-import { passkeysRemovedMail } from "../people/passkey.mails.ts";
+import {
+  followUpOnHandOver,
+  handOverSeat,
+  seatChangeLogFacts,
+} from "../seats/hand-over/hand-over-seat.ts";
+import { loadProposalState } from "./proposal-state.ts";
+import { nonSeatLogFacts } from "./propose-change.ts";
+import { regulationAgreedMail } from "../vote-regulations/regulation.mails.ts";
+import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
+import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
 import { revokeForeignPasskeys } from "./revoke-foreign-passkeys.ts";
 
 export type ProposalAnswerDeps = Pick<

@@ -1,4 +1,4 @@
-import { standInRow } from "../seats/stand-in.rules.ts";
+import { standInRow } from "../seats/stand-in/stand-in.rules.ts";
 import { decisionSigningCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
@@ -22,14 +22,14 @@ import {
 } from "../../../schemas/values/dates.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { normaliseMailbox } from "../../platform/pure/people/same-person.ts";
-import { RegulationDetails, SimulationResults } from "../vote-rules/rule-simulation.page.tsx";
-import type { RuleSimulation } from "../vote-rules/rule-simulation.rules.ts";
-import type { ProposalState } from "../proposals/second-approval.rules.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { RegulationDetails, SimulationResults } from "../vote-regulations/rule-simulation.page.tsx";
+import type { RuleSimulation } from "../vote-regulations/rule-simulation.rules.ts";
+import type { ProposalState } from "./second-approval.rules.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { changeKind, proposalForm } from "./proposal-form.rules.ts";
-import { approvalMessages } from "../proposals/agree.messages.ts";
+import { approvalMessages } from "./agree.messages.ts";
 
 type Props = {
   readonly proposal: SeatProposal;

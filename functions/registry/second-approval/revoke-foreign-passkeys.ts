@@ -1,6 +1,6 @@
 import type { Person } from "../../../schemas/registry/registry.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { passkeysRemovedMail } from "../people/passkey.mails.ts";
+import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
 
 /**
  * Removes the passkeys that a seat's recipient had before the last address change that no second person approved.

@@ -1,5 +1,5 @@
 import type { Deps } from "../../ports/deps.ts";
-import { filterOpenProposals } from "../proposals/proposal-state.ts";
+import { filterOpenProposals } from "../second-approval/proposal-state.ts";
 import type { PendingProposal } from "./registry-view.rules.ts";
 
 /** Loads the proposals that can still be approved. */

@@ -10,8 +10,8 @@ import {
   type RolesProps,
   RolesTable,
   WiderSearchLink,
-} from "../role-list/registry-roles.page.tsx";
-import { registryMessages } from "../editing/registry.messages.ts";
+} from "../seats/list/registry-roles.page.tsx";
+import { registryMessages } from "../registry.messages.ts";
 import { SubjectLayout } from "./subject-layout.page.tsx";
 import { subjectMessages } from "./subjects.messages.ts";
 

@@ -14,7 +14,7 @@ import type {
   PendingProposal,
   registryNotices,
 } from "./registry-view.rules.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { SetupChecklist } from "../setup/setup-list.page.tsx";
 import type { SetupTask } from "../setup/setup.rules.ts";
 import { describeSubjects, type RegistryFacts } from "./subject-states.rules.ts";

@@ -9,12 +9,12 @@ import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findSecondApprovers } from "../proposals/second-approval.ts";
+import { findSecondApprovers } from "../second-approval/second-approval.ts";
 import { loadCalendar } from "./load-calendar.ts";
 import { loadPendingProposals } from "./load-proposals.ts";
-import { loadRoles } from "../role-list/load-roles.ts";
+import { loadRoles } from "../seats/list/load-roles.ts";
 import { canSeeSetupTasks, pendingSetupChecklist } from "../setup/open-tasks.rules.ts";
-import { selectListPage } from "../role-list/paging.rules.ts";
+import { selectListPage } from "../seats/list/paging.rules.ts";
 import { RegistrySearchPage } from "./registry-search.page.tsx";
 import {
   buildClustersView,
@@ -24,7 +24,7 @@ import {
   registryNotices,
 } from "./registry-view.rules.ts";
 import { RegistryPage } from "./registry.page.tsx";
-import { readRoleFilter } from "../role-list/role-filter.rules.ts";
+import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
 import type { SetupState } from "../setup/setup.rules.ts";
 
 const dependencies = [providers.clock, providers.registry, providers.seatChanges];

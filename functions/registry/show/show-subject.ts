@@ -8,10 +8,10 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadCalendar } from "./load-calendar.ts";
 import { loadPendingProposals } from "./load-proposals.ts";
-import { loadRoles } from "../role-list/load-roles.ts";
-import { selectListPage } from "../role-list/paging.rules.ts";
+import { loadRoles } from "../seats/list/load-roles.ts";
+import { selectListPage } from "../seats/list/paging.rules.ts";
 import { buildClustersView, currentClusterYear, readYear } from "./registry-view.rules.ts";
-import { readRoleFilter } from "../role-list/role-filter.rules.ts";
+import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
 import {
   AuthorityPage,
   CampaignsPage,

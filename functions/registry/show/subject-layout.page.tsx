@@ -2,7 +2,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import type { Child } from "hono/jsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 
 type Props = {
   readonly title: string;

@@ -6,7 +6,7 @@ import { formatShortDate, isInForce } from "../../../schemas/values/dates.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { subjectMessages } from "./subjects.messages.ts";
 import { countVacantSeats, findVacancies, type Staffing } from "../setup/vacancies.rules.ts";
 

@@ -10,12 +10,12 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { lawMessages } from "../law/law.messages.ts";
-import { mergeMessages } from "../units/merge.messages.ts";
-import { regulationMessages } from "../vote-rules/regulate.messages.ts";
-import { ValidityCell } from "../editing/validity-cell.page.tsx";
+import { mergeMessages } from "../merge/merge.messages.ts";
+import { regulationMessages } from "../vote-regulations/regulate.messages.ts";
+import { ValidityCell } from "../validity-cell.page.tsx";
 import { authorityMessages } from "./sections/authority.messages.ts";
-import { Pager } from "../role-list/pager.page.tsx";
-import type { ListPage } from "../role-list/paging.rules.ts";
+import { Pager } from "../seats/list/pager.page.tsx";
+import type { ListPage } from "../seats/list/paging.rules.ts";
 import { AuthoritySummary, ProposalsTable } from "./sections/registry-authority.page.tsx";
 import { CampaignsTable, SeasonsTable } from "./sections/registry-calendar.page.tsx";
 import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
@@ -25,9 +25,9 @@ import {
   RolesTable,
   WiderSearchLink,
   type RolesProps,
-} from "../role-list/registry-roles.page.tsx";
+} from "../seats/list/registry-roles.page.tsx";
 import type { ClustersView, PendingProposal } from "./registry-view.rules.ts";
-import { registryMessages } from "../editing/registry.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { RulesInForce } from "./sections/rules-in-force.page.tsx";
 import { SubjectLayout } from "./subject-layout.page.tsx";
 import { subjectMessages } from "./subjects.messages.ts";

@@ -2,9 +2,9 @@ import { nationalAwardCodes, type AwardCode } from "../../../schemas/catalogue/a
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { resolveVoteRule } from "../../votes/session/applicable-rule.rules.ts";
-import { describePassingShare } from "../../votes/schedule/describe-rule.rules.ts";
-import { regulationMessages } from "../vote-rules/regulate.messages.ts";
-import { formatShare, votingBodiesOf } from "../vote-rules/regulation.rules.ts";
+import { describePassingShare } from "../../votes/session/describe-rule.rules.ts";
+import { regulationMessages } from "./regulate.messages.ts";
+import { formatShare, votingBodiesOf } from "./regulation.rules.ts";
 
 const currentRules = (
   award: AwardCode,

@@ -10,9 +10,9 @@ import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { resolveVoteRule } from "../../votes/session/applicable-rule.rules.ts";
-import { reasonField } from "../editing/reason-field.rules.ts";
+import { reasonField } from "../reason-field.rules.ts";
 import { describeCurrentQuorum, describeCurrentShare } from "./current-rules.rules.ts";
-import { regulationMessages } from "../vote-rules/regulate.messages.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 import { checkPlaces, ruleChangeFields, toRuleChange } from "./rule-change-form.rules.ts";
 
 /** What a new regulation is validated against. */

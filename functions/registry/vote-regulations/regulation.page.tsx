@@ -5,7 +5,7 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { regulationMessages } from "../vote-rules/regulate.messages.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 import type { regulationForm } from "./regulation-form.rules.ts";
 
 type Props = {

@@ -4,8 +4,8 @@ import type { Share } from "../../../schemas/votes/vote-rule.ts";
 import type { FieldTexts } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import type { FieldMessages, Values } from "../../platform/forms/form.rules.ts";
-import { regulationMessages } from "../vote-rules/regulate.messages.ts";
-import { formatShare } from "../vote-rules/regulation.rules.ts";
+import { regulationMessages } from "./regulate.messages.ts";
+import { formatShare } from "./regulation.rules.ts";
 
 /** The initial input of `ruleChangeFields`: no change. */
 export const noRuleChange = {

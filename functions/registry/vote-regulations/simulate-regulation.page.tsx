@@ -4,10 +4,10 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { RegulationDetails, SimulationResults } from "../vote-rules/rule-simulation.page.tsx";
-import type { RuleSimulation } from "../vote-rules/rule-simulation.rules.ts";
+import { RegulationDetails, SimulationResults } from "./rule-simulation.page.tsx";
+import type { RuleSimulation } from "./rule-simulation.rules.ts";
 import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
-import { regulationMessages } from "../vote-rules/regulate.messages.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 
 type Props = {
   readonly regulation: VoteRegulation;

@@ -6,11 +6,11 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { approvalMessages } from "../proposals/agree.messages.ts";
-import { RegulationDetails } from "../vote-rules/rule-simulation.page.tsx";
+import { approvalMessages } from "../second-approval/agree.messages.ts";
+import { RegulationDetails } from "./rule-simulation.page.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import { regulationMessages } from "../vote-rules/regulate.messages.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 
 type Props = {
   readonly regulation: VoteRegulation;

@@ -12,9 +12,9 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { regulationWithdrawnMail } from "../vote-rules/regulation.mails.ts";
+import { regulationWithdrawnMail } from "./regulation.mails.ts";
 import { withdrawalForm } from "./regulation-form.rules.ts";
-import { canWithdrawRegulation, regulationLogFacts } from "../vote-rules/regulation.rules.ts";
+import { canWithdrawRegulation, regulationLogFacts } from "./regulation.rules.ts";
 import { WithdrawRegulationPage } from "./withdraw-regulation.page.tsx";
 
 const dependencies = [

@@ -5,8 +5,8 @@ import type {
   SubmissionEntry,
   SubmissionFile,
 } from "../../../schemas/submissions/province-submission.ts";
-import { filesOfVersion } from "../../nominations/files/file-order.rules.ts";
-import { hashDossier } from "../../nominations/routing/submission.rules.ts";
+import { filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
+import { hashDossier } from "../../nominations/submit/submission.rules.ts";
 import { Altered } from "../../platform/pure/errors.ts";
 import { fileNameForType, toFileSlug } from "../../platform/pure/files/file-name.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -5,10 +5,10 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { HiddenAnswers } from "../casting/hidden-answers.page.tsx";
+import { HiddenAnswers } from "./hidden-answers.page.tsx";
 import { voteMessages } from "../session/votes.messages.ts";
-import { type BallotPaper, whyNotVotable } from "../casting/ballot.rules.ts";
-import { ballotMessages } from "../casting/ballot.messages.ts";
+import { type BallotPaper, whyNotVotable } from "./ballot.rules.ts";
+import { ballotMessages } from "./ballot.messages.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 
 type Props = {

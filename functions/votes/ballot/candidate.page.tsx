@@ -6,19 +6,19 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FramedLayout } from "../../platform/components/documents/viewer.tsx";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import type { OfficeConsultation } from "../../nominations/consultation/offices.rules.ts";
-import type { AnsweredObjection } from "../../nominations/consultation/objections.rules.ts";
+import type { OfficeConsultation } from "../../nominations/questions/offices.rules.ts";
+import type { AnsweredObjection } from "../../nominations/dossier/objections.rules.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import {
   ConsultationsSection,
   PublicObjections,
-} from "../../nominations/dossier-view/questions.page.tsx";
-import { ballotMessages } from "../casting/ballot.messages.ts";
-import { DossierReading } from "../../nominations/dossier-view/dossier-reading.page.tsx";
+} from "../../nominations/dossier/view/questions.page.tsx";
+import { ballotMessages } from "./ballot.messages.ts";
+import { DossierReading } from "../../nominations/dossier/view/dossier-reading.page.tsx";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { ResubmissionCard } from "../../nominations/evidence/resubmission.page.tsx";
-import type { Resubmission } from "../../nominations/evidence/resubmission.rules.ts";
-import type { StageResult } from "../../nominations/evidence/stage-results.rules.ts";
+import { ResubmissionCard } from "../../nominations/dossier/view/resubmission.page.tsx";
+import type { Resubmission } from "../../nominations/dossier/view/resubmission.rules.ts";
+import type { StageResult } from "../../nominations/dossier/view/stage-results.rules.ts";
 
 type Props = {
   /** The page is shown inside the ballot. */

@@ -10,19 +10,15 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadDeskContact, showDeadLink } from "../../auth/dead-link.ts";
 import { loadCandidateAwards } from "../../nominations/eligibility/past-awards.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveBallotLink } from "../casting/ballot-link.ts";
-import {
-  BallotStatePage,
-  namesContact,
-  receiptMailStatuses,
-} from "../casting/ballot-state.page.tsx";
-import { submitBallot, resumeIfAllVoted } from "../casting/submit-ballot.ts";
+import { resolveBallotLink } from "./ballot-link.ts";
+import { BallotStatePage, namesContact, receiptMailStatuses } from "./ballot-state.page.tsx";
+import { submitBallot, resumeIfAllVoted } from "./submit-ballot.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
 import { toMailId } from "../session/session.mails.ts";
 import { BallotReviewPage } from "./ballot-review.page.tsx";
 import { buildBallotReceiptMail } from "./ballot.mails.ts";
 import { BallotPage } from "./ballot.page.tsx";
-import { ballotForm, buildBallotPaper, parseBallotAnswers } from "../casting/ballot.rules.ts";
+import { ballotForm, buildBallotPaper, parseBallotAnswers } from "./ballot.rules.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
   readonly token: string;

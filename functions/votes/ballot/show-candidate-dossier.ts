@@ -8,20 +8,20 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
-import { extractConsultations } from "../../nominations/consultation/offices.rules.ts";
-import { extractAnsweredObjections } from "../../nominations/consultation/objections.rules.ts";
+import { extractConsultations } from "../../nominations/questions/offices.rules.ts";
+import { extractAnsweredObjections } from "../../nominations/dossier/objections.rules.ts";
 import {
   redirectToSubmissionFile,
   redirectToSubmittedFile,
-} from "../../nominations/files/redirect-to-submitted-file.ts";
+} from "../../nominations/documents/redirect-to-submitted-file.ts";
 import { loadCandidateAwards } from "../../nominations/eligibility/past-awards.ts";
 import { findSignedPledge } from "../../campaigns/find-pledge.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { filesOfVersion } from "../../nominations/files/file-order.rules.ts";
+import { filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
 import { CandidatePage } from "./candidate.page.tsx";
-import { parseSubmissionFileName } from "../../nominations/dossier/province-submission.rules.ts";
-import { loadResubmission } from "../../nominations/evidence/load-resubmission.ts";
-import { listStageResults } from "../../nominations/evidence/stage-results.rules.ts";
+import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
+import { loadResubmission } from "../../nominations/dossier/view/load-resubmission.ts";
+import { listStageResults } from "../../nominations/dossier/view/stage-results.rules.ts";
 
 type LinkRequest = Pick<PageRequest, "params" | "pageContext" | "query"> & {
   readonly token: string;

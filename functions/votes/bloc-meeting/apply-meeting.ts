@@ -6,8 +6,8 @@ import {
 } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
-import { recordAnswerAndResume } from "../../nominations/routing/answer-stage.ts";
-import { applyReassignment } from "../../nominations/routing/reassignment.rules.ts";
+import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
+import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -13,7 +13,7 @@ import {
 } from "../../platform/forms/form.rules.ts";
 import { resultAward } from "../results/results.rules.ts";
 import { requiredQuorum } from "../results/thresholds.rules.ts";
-import type { BlocPlaces } from "../schedule/places.rules.ts";
+import type { BlocPlaces } from "../session/places.rules.ts";
 import { findBlocReviewerSeat } from "../session/session-body.rules.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
 

@@ -6,7 +6,7 @@ import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listHolderIds } from "../../work/list-holder-ids.ts";
-import { remainingBlocPlaces } from "../schedule/places.rules.ts";
+import { remainingBlocPlaces } from "../session/places.rules.ts";
 import {
   type WaitingListWithHistory,
   loadWaitingListWithHistory,

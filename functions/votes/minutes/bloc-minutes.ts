@@ -1,6 +1,6 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import { currentFiles } from "../../nominations/files/file-order.rules.ts";
+import { currentFiles } from "../../nominations/documents/file-order.rules.ts";
 import { Altered, NotFound } from "../../platform/pure/errors.ts";
 import { toFileSlug } from "../../platform/pure/files/file-name.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";

@@ -13,7 +13,7 @@ import {
   standardLegalBases,
   stateLegalBases,
 } from "../../nominations/letters/bases.rules.ts";
-import { summarizeOpinions } from "../casting/opinion-summary.rules.ts";
+import { summarizeOpinions } from "../opinion/opinion-summary.rules.ts";
 import { finalResults, findFinalTie } from "../results/results.rules.ts";
 import { describeBlocTie } from "./minutes-bloc.rules.ts";
 import {

@@ -4,7 +4,7 @@ import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
-import { ballotUrlTemplate, buildBallotLink } from "../casting/ballot-link.ts";
+import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
 import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";

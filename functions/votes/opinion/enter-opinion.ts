@@ -18,14 +18,14 @@ import {
   buildBallotPaper,
   parseBallotAnswers,
   toBallotInput,
-} from "../casting/ballot.rules.ts";
+} from "../ballot/ballot.rules.ts";
 import { loadSessionForOpinions } from "../session/find-session.ts";
 import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { OpinionStatusPage } from "./opinion-status.page.tsx";
-import { opinionMessages } from "../casting/opinion.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { OpinionPage } from "./opinion.page.tsx";
 import { getScanUploadStatus, buildScanPollQuery, getOpinionStatus } from "./opinion.rules.ts";
 import { recordReading } from "./record-reading.ts";

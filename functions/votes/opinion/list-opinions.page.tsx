@@ -6,7 +6,7 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { OpinionStatus } from "./opinion.rules.ts";
-import { opinionMessages } from "../casting/opinion.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 
 /** A member's row on the written opinions page. Never says whether the member has voted. */
 export type AbsentMember = {

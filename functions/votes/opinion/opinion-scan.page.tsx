@@ -9,10 +9,10 @@ import {
 } from "../../platform/components/forms/upload-form.tsx";
 import { Viewer } from "../../platform/components/documents/viewer.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { filesMessages } from "../../nominations/files/files.messages.ts";
-import { describeFileRefusal } from "../../nominations/files/refusals.messages.ts";
+import { filesMessages } from "../../nominations/documents/files.messages.ts";
+import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
 import type { ScanUploadStatus } from "./opinion.rules.ts";
-import { opinionMessages } from "../casting/opinion.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 
 type Props = {

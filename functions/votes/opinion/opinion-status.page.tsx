@@ -6,7 +6,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { OpinionStatus } from "./opinion.rules.ts";
-import { opinionMessages } from "../casting/opinion.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
 
 /**

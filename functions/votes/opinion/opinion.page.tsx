@@ -11,13 +11,13 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { type BallotPaper, whyNotVotable } from "../casting/ballot.rules.ts";
-import { ballotMessages } from "../casting/ballot.messages.ts";
+import { type BallotPaper, whyNotVotable } from "../ballot/ballot.rules.ts";
+import { ballotMessages } from "../ballot/ballot.messages.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import { OpinionScanSection } from "./opinion-scan.page.tsx";
 import { OpinionStatusNotice, type DisplayedOpinionStatus } from "./opinion-status.page.tsx";
 import type { ScanUploadStatus, ReadingDifference } from "./opinion.rules.ts";
-import { opinionMessages } from "../casting/opinion.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 
 type Props = {
   readonly session: SessionSummary;

@@ -7,11 +7,11 @@ import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/component
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { ballotMessages } from "../casting/ballot.messages.ts";
-import { HiddenAnswers } from "../casting/hidden-answers.page.tsx";
+import { ballotMessages } from "../ballot/ballot.messages.ts";
+import { HiddenAnswers } from "../ballot/hidden-answers.page.tsx";
 import { roundCandidates, withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
-import { opinionMessages } from "../casting/opinion.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
 
 type Props = {

@@ -7,7 +7,7 @@ import { StaleWrite, NotFound, Unavailable } from "../../platform/pure/errors.ts
 import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { encryptAnswers } from "../casting/submit-ballot.ts";
+import { encryptAnswers } from "../ballot/submit-ballot.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import { buildOpinionMails, type OpinionMailDeps } from "./build-opinion-mails.ts";
 import { type ReadingDifference, compareReadings } from "./opinion.rules.ts";

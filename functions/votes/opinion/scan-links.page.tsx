@@ -1,6 +1,6 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import { filesMessages } from "../../nominations/files/files.messages.ts";
-import { opinionMessages } from "../casting/opinion.messages.ts";
+import { filesMessages } from "../../nominations/documents/files.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 

@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveBallotLink } from "../casting/ballot-link.ts";
+import { resolveBallotLink } from "../ballot/ballot-link.ts";
 import { OwnOpinionPage } from "./own-opinion.page.tsx";
 import { loadScanBytes } from "./record-reading.ts";
 import { getRequestedScanPage } from "./scan-pages.rules.ts";

@@ -1,5 +1,5 @@
 import type { Session } from "../../../schemas/votes/session.ts";
-import { receiptMessages } from "./receipts.messages.ts";
+import { receiptMessages } from "../ballot/receipts/receipts.messages.ts";
 import { publishedResults } from "./secrecy.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { usePageContext } from "../../platform/components/use-page-context.ts";

@@ -6,7 +6,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { updateSession } from "../session/update-session.ts";
-import { ballotUrlTemplate, buildBallotLink } from "../casting/ballot-link.ts";
+import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
 import { buildMandateEndedMail, buildSeatHandoverMail } from "./seats.mails.ts";
 import {
   withCurrentHolders,

@@ -1,8 +1,8 @@
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildBallotInvitationMail } from "../casting/ballot-invitation.mails.ts";
-import { ballotUrlTemplate, buildBallotLink } from "../casting/ballot-link.ts";
+import { buildBallotInvitationMail } from "../ballot/ballot-invitation.mails.ts";
+import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
 import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { toMailId } from "../session/session.mails.ts";

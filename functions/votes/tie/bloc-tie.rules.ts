@@ -4,7 +4,7 @@ import type { CandidateResult, Session } from "../../../schemas/votes/session.ts
 import { field } from "../../platform/forms/field.rules.ts";
 import { type Fields, type Values, defineForm } from "../../platform/forms/form.rules.ts";
 import { findFinalTie } from "../results/results.rules.ts";
-import type { BlocPlaces } from "../schedule/places.rules.ts";
+import type { BlocPlaces } from "../session/places.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { tieReasonField } from "./chair.rules.ts";
 

@@ -7,7 +7,7 @@ import type { Session } from "../../../schemas/votes/session.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingSecondsBetween } from "../../../schemas/values/working-days.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
-import { roundOpensAt } from "../schedule/downtime.rules.ts";
+import { roundOpensAt } from "../session/manage/downtime.rules.ts";
 import { computePassRequirement, quorumForList } from "../results/thresholds.rules.ts";
 
 /**

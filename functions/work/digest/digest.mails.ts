@@ -22,12 +22,12 @@ import {
 } from "./digest.rules.ts";
 import type { NewLink } from "../../../schemas/auth/link.ts";
 import { paragraph } from "../../nominations/dossier/nomination.mails.ts";
-import { submittedListId } from "../../nominations/dossier/people-list.rules.ts";
+import { submittedListId } from "../../nominations/people-list/people-list.rules.ts";
 import {
   buildReviewPath,
   type Urgency,
   urgencyForDueDate,
-} from "../../nominations/waiting/waiting.rules.ts";
+} from "../../nominations/stages/waiting.rules.ts";
 import { rowMessages } from "../kinds.messages.ts";
 import type { Work } from "../kinds.rules.ts";
 import { dueOf, findResponsibleSeat } from "../task.rules.ts";

@@ -1,7 +1,7 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
-import { urgencyForDueDate } from "../../nominations/waiting/waiting.rules.ts";
+import { urgencyForDueDate } from "../../nominations/stages/waiting.rules.ts";
 import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";
 import { digestLines, type WorkKind } from "../kinds.messages.ts";
 import type { Work } from "../kinds.rules.ts";

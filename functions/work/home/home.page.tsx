@@ -13,7 +13,7 @@ import type { TaskRow } from "../task.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 import type { ResendOutcome } from "./resend-outcome.rules.ts";
 import type { SentRow } from "./sent.rules.ts";
-import { RouteDots } from "../../nominations/evidence/route-dots.page.tsx";
+import { RouteDots } from "../../nominations/dossier/view/route-dots.page.tsx";
 
 /** What the home page shows, whether the person is signed in or came by an emailed link. */
 export type HomeView = {

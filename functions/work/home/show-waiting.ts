@@ -5,17 +5,17 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveReviewerLink } from "../../nominations/routing/resolve-review-link.ts";
+import { resolveReviewerLink } from "../../nominations/review/resolve-review-link.ts";
 import {
   isSingleDossierLink,
   nextReviewPath,
   buildReviewPath,
   parseReviewPath,
   reviewPathOfLink,
-} from "../../nominations/waiting/waiting.rules.ts";
+} from "../../nominations/stages/waiting.rules.ts";
 import { PendingReviewsPage } from "./waiting.page.tsx";
 import { loadHome, loadLinkRecipient } from "./load-home.ts";
-import { loadPendingWork, reviewingRoles } from "../../nominations/waiting/pending-work.ts";
+import { loadPendingWork, reviewingRoles } from "../../nominations/stages/pending-work.ts";
 import { workDependencies } from "../records/work-deps.ts";
 
 type LinkRequest = Pick<PageRequest, "pageContext" | "query"> & { readonly token: string };

@@ -11,7 +11,7 @@ import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import { pendingReviewMessages } from "../../nominations/waiting/waiting.messages.ts";
+import { pendingReviewMessages } from "../../nominations/stages/waiting.messages.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { workLabels } from "../kinds.messages.ts";
 import { rowSubjects, rowTitle } from "../row-text.rules.ts";

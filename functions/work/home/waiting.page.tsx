@@ -7,7 +7,7 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { AnswerRecordedNotice } from "../../nominations/dossier-view/dossier-parts.page.tsx";
+import { AnswerRecordedNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
 import {
   pendingDueDate,
   excludeFrozen,
@@ -17,8 +17,8 @@ import {
   classifyUrgency,
   type PendingStage,
   type PendingRow,
-} from "../../nominations/waiting/waiting.rules.ts";
-import { pendingReviewMessages } from "../../nominations/waiting/waiting.messages.ts";
+} from "../../nominations/stages/waiting.rules.ts";
+import { pendingReviewMessages } from "../../nominations/stages/waiting.messages.ts";
 import { type HomeView, TasksPage } from "./home.page.tsx";
 import { taskMessages } from "./home.messages.ts";
 

@@ -7,8 +7,8 @@ import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { DossierRecord, VoteConditions } from "../../../schemas/work/work-records.ts";
-import { isInReview, votingScopes } from "../../nominations/routing/desk-actions.rules.ts";
-import { isCoveredBySession, type SessionScope } from "../../nominations/waiting/waiting.rules.ts";
+import { isInReview, votingScopes } from "../../nominations/stages/desk-actions.rules.ts";
+import { isCoveredBySession, type SessionScope } from "../../nominations/stages/waiting.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 export type DossierDeps = Pick<Deps, "decisions" | "nominations" | "registry" | "sessions">;

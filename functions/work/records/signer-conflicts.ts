@@ -5,7 +5,7 @@ import type { Person } from "../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { isNominee } from "../../nominations/routing/recusal.rules.ts";
+import { isNominee } from "../../nominations/stages/recusal.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /**

@@ -1,8 +1,8 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { WorkRecords, WorkRecordType } from "../../../schemas/work/work-records.ts";
 import { buildPledgeInvitation } from "../../campaigns/pledge-invitations.ts";
-import { buildSignatureRequestEmails } from "../../decisions/signer/ask-signer.ts";
-import { buildJoinApprovalEmails } from "../../registry/joining/join-approval.ts";
+import { buildSignatureRequestEmails } from "../../decisions/sign/ask-signer.ts";
+import { buildJoinApprovalEmails } from "../../registry/join/join-approval.ts";
 import type { WorkKind } from "../kinds.messages.ts";
 import { dueOf } from "../task.rules.ts";
 import { remindHead, remindOfDraft, reportMissedSeason } from "./draft-emails.ts";

@@ -6,18 +6,18 @@ import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
-import { submittedListId } from "../../nominations/dossier/people-list.rules.ts";
+import { submittedListId } from "../../nominations/people-list/people-list.rules.ts";
 import {
   buildMailsForHolders,
   buildMailsForOfficers,
 } from "../../nominations/dossier/recipients.ts";
-import { loadRecusalCheck, loadRecusedHolders } from "../../nominations/routing/recusals.ts";
+import { loadRecusalCheck, loadRecusedHolders } from "../../nominations/stages/recusals.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationChange } from "../../ports/nominations/nominations.ts";
 import { passedOnMail, type PassOnNotice, takeOverMail } from "./pass-on.mails.ts";
 import { excludeStoredMails } from "./send-new-mails.ts";
 import { administratorSeat, deskSeat } from "../../../schemas/work/obligation.ts";
-import { applyReassignment } from "../../nominations/routing/reassignment.rules.ts";
+import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
 import type { Work } from "../kinds.rules.ts";
 import { isPaused } from "../task.rules.ts";
 

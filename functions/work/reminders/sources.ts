@@ -10,11 +10,11 @@ import {
   listPledgeInvitees,
 } from "../../campaigns/pledge-invitations.ts";
 import { loadFrozenAwardees } from "../../decisions/record/listed-nominations.ts";
-import { alignSignatureDeadline } from "../../decisions/signer/align-signature-deadline.ts";
-import { confirmationWork } from "../../nominations/head-confirmation/confirmation-work.rules.ts";
+import { alignSignatureDeadline } from "../../decisions/sign/align-signature-deadline.ts";
+import { confirmationWork } from "../../nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
 import { groupObjections } from "../../objections/answer/objection-work.rules.ts";
-import { completeUnitJoin } from "../../registry/joining/complete-unit-join.ts";
-import { loadJoinRecord } from "../../registry/joining/join-approval.ts";
+import { completeUnitJoin } from "../../registry/join/complete-unit-join.ts";
+import { loadJoinRecord } from "../../registry/join/join-approval.ts";
 import { listNoticeRecipients } from "../../votes/session/notice-recipients.rules.ts";
 import { listWork } from "../kinds.rules.ts";
 import { loadDraftProgress } from "./draft-emails.ts";

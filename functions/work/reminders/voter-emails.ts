@@ -1,7 +1,7 @@
 import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
-import { ballotUrlTemplate, buildBallotLink } from "../../votes/casting/ballot-link.ts";
+import { ballotUrlTemplate, buildBallotLink } from "../../votes/ballot/ballot-link.ts";
 import {
   buildBallotReminderMail,
   buildSuccessorReminderMails,

@@ -7,7 +7,7 @@ import { stallMessages } from "./stalls.messages.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { type ReminderRefusal, standInPath } from "../../../schemas/work/obligation.ts";
 import { findSignerReminderRefusal } from "../../decisions/sign/signature-work.rules.ts";
-import { nominationFormId } from "../../nominations/routing/desk-actions.rules.ts";
+import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts";
 import type { Work } from "../kinds.rules.ts";
 import { findResponsibleSeat, isLate, listRequests } from "../task.rules.ts";
 import type { DossierWait } from "./stall.rules.ts";

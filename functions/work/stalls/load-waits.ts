@@ -5,7 +5,7 @@ import { deskSeat, seatKey } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
-import { votingScopes } from "../../nominations/routing/desk-actions.rules.ts";
+import { votingScopes } from "../../nominations/stages/desk-actions.rules.ts";
 import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { UndeliveredMails } from "../../ports/mail.ts";

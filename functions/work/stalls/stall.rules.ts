@@ -12,7 +12,7 @@ import { deskSeat } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { findDrafter } from "../../decisions/draft/drafting-work.rules.ts";
-import { findUnansweredQuestions } from "../../nominations/consultation/offices.rules.ts";
+import { findUnansweredQuestions } from "../../nominations/questions/offices.rules.ts";
 import { currentStageName } from "../../nominations/dossier/dossier-work.rules.ts";
 import type { Work } from "../kinds.rules.ts";
 import { isLate, isPaused } from "../task.rules.ts";

@@ -13,7 +13,7 @@ import { sha256Hex, keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { checkpointRecords } from "../../../functions/audit/seal-records.ts";
 import { writeAuditCheckpoint } from "../../../functions/platform/audit-checkpoint.ts";
 import { canonicalJson, chainEntries, genesisHash } from "../../../schemas/values/audit-chain.ts";
-import { tallySession } from "../../../functions/votes/count/tally-session.ts";
+import { tallySession } from "../../../functions/votes/results/tally-session.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { SignedCheckpoint } from "../../../schemas/audit/checkpoint.ts";
 import { createVotedSession } from "../../bench/voted-session.ts";

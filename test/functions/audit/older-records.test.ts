@@ -4,7 +4,7 @@ import { checkRecordDigests } from "../../../functions/audit/checks/check-record
 import { verifyCheckpoints } from "../../../functions/audit/verify/verify-checkpoints.ts";
 import { genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
 import { hashNominationRecords } from "../../../schemas/rules/record-hashes.rules.ts";
-import { legacyOpeningDigest } from "../../../functions/votes/count/check-ballots.rules.ts";
+import { legacyOpeningDigest } from "../../../functions/votes/results/check-ballots.rules.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { aDraft } from "../../support/a-nomination.ts";

@@ -1,5 +1,5 @@
 import { startDecision } from "../../../functions/decisions/draft/start-decision.ts";
-import { recordAnswerAndResume } from "../../../functions/nominations/routing/answer-stage.ts";
+import { recordAnswerAndResume } from "../../../functions/nominations/stages/answer-stage.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { DecisionApproval, Decision } from "../../../schemas/decision.ts";

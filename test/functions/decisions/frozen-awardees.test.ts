@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { loadUndecidedNominations } from "../../../functions/decisions/draft/undecided-nominations.ts";
 import { cancelUnsignedDecision } from "../../../functions/decisions/record/end-decision.ts";
-import { showDecision } from "../../../functions/decisions/status/show-decision.ts";
+import { showDecision } from "../../../functions/decisions/record/show-decision.ts";
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
 import { escalateSignature } from "../../../functions/decisions/sign/escalate-signature.ts";

@@ -4,7 +4,7 @@ import { writeWorkbook } from "../../../functions/adapters/spreadsheets/write-wo
 import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { downloadDesk } from "../../../functions/desk/board/download-desk.ts";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
-import { handleBulkAction } from "../../../functions/desk/bulk/handle-bulk-action.ts";
+import { handleBulkAction } from "../../../functions/desk/actions/handle-bulk-action.ts";
 import { sendReminders } from "../../../functions/desk/actions/remind.ts";
 import { recordBounce } from "../../../functions/desk/sweep/record-bounce.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";

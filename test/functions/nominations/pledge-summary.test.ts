@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { pledgeMessages } from "../../../functions/campaigns/pledge.messages.ts";
-import { showNomination } from "../../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../../functions/tracking/show-nomination.ts";
 import { scoreSelf } from "../../../functions/nominations/scores/score-self.ts";
 import { startNomination } from "../../../functions/nominations/start/start-nomination.ts";
 import { matchTargetsToResults } from "../../../functions/campaigns/targets.rules.ts";

@@ -3,7 +3,7 @@ import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
 import type { Reply } from "../../../functions/platform/reply.ts";
 import { isFrozen } from "../../../functions/nominations/eligibility/freeze.rules.ts";
-import { showNomination } from "../../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../../functions/tracking/show-nomination.ts";
 import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
 import { answerObjections } from "../../../functions/objections/answer/answer-objections.ts";
 import { showNominees } from "../../../functions/objections/nominees/show-nominees.ts";

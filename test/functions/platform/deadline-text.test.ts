@@ -1,6 +1,6 @@
 import { jsx } from "hono/jsx";
 import { describe, expect, it } from "vitest";
-import { UnlistedNotice } from "../../../functions/nominations/dossier-view/unlisted.page.tsx";
+import { UnlistedNotice } from "../../../functions/nominations/dossier/view/unlisted.page.tsx";
 import { formatDeadline } from "../../../functions/platform/messages/deadline.messages.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { renderComponent } from "../../support/render-component.tsx";

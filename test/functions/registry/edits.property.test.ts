@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
 import { loadPastAwards } from "../../../functions/nominations/eligibility/past-awards.ts";
-import { endRole } from "../../../functions/registry/end-role/end-role.ts";
+import { endRole } from "../../../functions/registry/seats/end-role/end-role.ts";
 import { mergeAlliances } from "../../../functions/registry/merge/merge-alliances.ts";
 import { editOrganisation } from "../../../functions/registry/organisations/edit-organisation.ts";
 import { loadTasks } from "../../../functions/work/records/load-tasks.ts";

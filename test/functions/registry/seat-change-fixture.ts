@@ -1,5 +1,5 @@
 import { answerProposal } from "../../../functions/registry/second-approval/answer-proposal.ts";
-import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
+import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
 import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry/registry.ts";

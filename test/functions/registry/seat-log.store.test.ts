@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { findChainBreak } from "../../../schemas/values/audit-chain.ts";
-import { showSeatLog } from "../../../functions/registry/log/show-seat-log.ts";
+import { showSeatLog } from "../../../functions/registry/seats/log/show-seat-log.ts";
 import { seatsInLog } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { appointPerson } from "../../../functions/registry/appoint/appoint-person.ts";
-import { editCluster } from "../../../functions/registry/cluster/edit-cluster.ts";
-import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
+import { appointPerson } from "../../../functions/registry/seats/appoint/appoint-person.ts";
+import { editCluster } from "../../../functions/registry/clusters/edit-cluster.ts";
+import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import type { RoleName } from "../../../schemas/registry/registry.ts";

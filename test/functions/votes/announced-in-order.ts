@@ -1,7 +1,7 @@
 import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
 import { deriveEntryCode } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import { countRound } from "../../../functions/votes/count/count-round.ts";
+import { countRound } from "../../../functions/votes/results/count-round.ts";
 import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";

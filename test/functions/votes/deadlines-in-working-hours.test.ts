@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { planDowntimeExtension } from "../../../functions/votes/schedule/downtime.rules.ts";
+import { planDowntimeExtension } from "../../../functions/votes/session/manage/downtime.rules.ts";
 import { findSilence } from "../../../functions/votes/turnout/silence.rules.ts";
 import { nextChairStepAt, tieBreakDue } from "../../../functions/votes/tie/chair.rules.ts";
 import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { tallyRound } from "../../../functions/votes/results/tally.rules.ts";
 import { sessionMessages } from "../../../functions/votes/session/sessions.messages.ts";
-import { openingMessages } from "../../../functions/votes/schedule/opening.messages.ts";
-import { findIneligibilityReason } from "../../../functions/votes/open/eligibility.rules.ts";
+import { openingMessages } from "../../../functions/votes/session/open/opening.messages.ts";
+import { findIneligibilityReason } from "../../../functions/votes/session/open/eligibility.rules.ts";
 import { describeResult } from "../../../functions/votes/results/results.rules.ts";
 import { sessionRule } from "../../../functions/votes/session/applicable-rule.rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { loadUndecidedNominations } from "../../../functions/decisions/draft/undecided-nominations.ts";
-import { announceResult } from "../../../functions/votes/announce/announce-result.ts";
+import { announceResult } from "../../../functions/votes/results/announce-result.ts";
 import { anId } from "../../support/a-session.ts";
 import { freezeAsDesk, unfreezeAsDesk } from "../../support/freezing.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";

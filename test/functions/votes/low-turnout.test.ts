@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SessionResponse, showSession as sessionApi } from "../../../functions/api/show-session.ts";
 import { checkAnnouncedResults } from "../../../functions/audit/checks/check-announced.rules.ts";
-import { buildNominationTimeline } from "../../../functions/nominations/status/timeline/timeline.rules.ts";
-import { buildAnnouncement } from "../../../functions/votes/announce/announcement.rules.ts";
-import { showSession } from "../../../functions/votes/status/show-session.ts";
+import { buildNominationTimeline } from "../../../functions/tracking/timeline/timeline.rules.ts";
+import { buildAnnouncement } from "../../../functions/votes/results/announcement.rules.ts";
+import { showSession } from "../../../functions/votes/session/view/show-session.ts";
 import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";
-import { checkReceipt } from "../../../functions/votes/receipts/check-receipt.ts";
+import { checkReceipt } from "../../../functions/votes/ballot/receipts/check-receipt.ts";
 import { finalResults, unredactedResults } from "../../../functions/votes/results/results.rules.ts";
 import type { MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
 import { aBallotRequest } from "../../support/a-request.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { readTime } from "../../../functions/votes/schedule/schedule-fields.rules.ts";
+import { readTime } from "../../../functions/votes/session/schedule-fields.rules.ts";
 
 it.each([
   [

@@ -5,12 +5,12 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import {
   followUpOnHandOver,
   handOverSeat,
-} from "../../../functions/registry/seats/hand-over-seat.ts";
-import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
-import { nameDeputyRoute } from "../../../functions/votes/deputy/name-deputy.ts";
-import { submitBallot } from "../../../functions/votes/casting/submit-ballot.ts";
+} from "../../../functions/registry/seats/hand-over/hand-over-seat.ts";
+import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
+import { nameDeputyRoute } from "../../../functions/votes/ballot/deputy/name-deputy.ts";
+import { submitBallot } from "../../../functions/votes/ballot/submit-ballot.ts";
 import { handOverSeatInSessions } from "../../../functions/votes/seats/hand-over-seats.ts";
-import { showSession } from "../../../functions/votes/status/show-session.ts";
+import { showSession } from "../../../functions/votes/session/view/show-session.ts";
 import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
 import { listOpinions } from "../../../functions/votes/opinion/list-opinions.ts";
 import type { BallotAnswer } from "../../../schemas/votes/session.ts";

@@ -1,10 +1,10 @@
 import { draftDecisions } from "../../../functions/decisions/draft/draft-decisions.ts";
-import { announceResult } from "../../../functions/votes/announce/announce-result.ts";
+import { announceResult } from "../../../functions/votes/results/announce-result.ts";
 import { castBallot } from "../../../functions/votes/ballot/cast-ballot.ts";
-import { tallySession } from "../../../functions/votes/count/tally-session.ts";
-import { inviteVoters } from "../../../functions/votes/open/invite-voters.ts";
-import type { SessionForm } from "../../../functions/votes/schedule/session-form.rules.ts";
-import { openSession } from "../../../functions/votes/open/start-session.ts";
+import { tallySession } from "../../../functions/votes/results/tally-session.ts";
+import { inviteVoters } from "../../../functions/votes/session/open/invite-voters.ts";
+import type { SessionForm } from "../../../functions/votes/session/open/session-form.rules.ts";
+import { openSession } from "../../../functions/votes/session/open/start-session.ts";
 import type { SessionBody } from "../../../functions/votes/session/session-body.rules.ts";
 import { loadWaitingListWithHistory } from "../../../functions/votes/session/session-nominations.ts";
 import { askChair } from "../../../functions/votes/tie/ask-chair.ts";

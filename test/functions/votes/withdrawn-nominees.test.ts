@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { withdrawDossier } from "../../../functions/desk/withdraw/withdraw-nomination.ts";
-import { recordWithdrawals } from "../../../functions/votes/withdrawal/record-withdrawals.ts";
+import { withdrawDossier } from "../../../functions/desk/actions/withdraw-nomination.ts";
+import { recordWithdrawals } from "../../../functions/votes/results/record-withdrawals.ts";
 import { finalResults } from "../../../functions/votes/results/results.rules.ts";
 import { recountSession } from "../../../functions/audit/verify/verify-nominations.ts";
 import { decideTie } from "../../../functions/votes/tie/decide-tie.ts";

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showDecision } from "../../../functions/decisions/status/show-decision.ts";
+import { showDecision } from "../../../functions/decisions/record/show-decision.ts";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
-import { resolveReviewerLink } from "../../../functions/nominations/routing/resolve-review-link.ts";
-import { showNomination } from "../../../functions/nominations/status/show-nomination.ts";
-import { endRole } from "../../../functions/registry/end-role/end-role.ts";
-import { nameStandIn } from "../../../functions/registry/stand-in/name-stand-in.ts";
+import { resolveReviewerLink } from "../../../functions/nominations/review/resolve-review-link.ts";
+import { showNomination } from "../../../functions/tracking/show-nomination.ts";
+import { endRole } from "../../../functions/registry/seats/end-role/end-role.ts";
+import { nameStandIn } from "../../../functions/registry/seats/stand-in/name-stand-in.ts";
 import { openTask } from "../../../functions/work/home/open-task.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";

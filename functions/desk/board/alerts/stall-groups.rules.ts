@@ -1,5 +1,5 @@
 import { stallKinds } from "../../../../schemas/nominations/stage.ts";
-import type { DeskRow, StalledRow } from "../../actions/desk.rules.ts";
+import type { DeskRow, StalledRow } from "../desk.rules.ts";
 import { seatKey } from "../../../../schemas/work/obligation.ts";
 
 /** Stalled nominations that share a reason and a holder, longest stalled first. */

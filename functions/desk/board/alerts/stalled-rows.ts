@@ -4,8 +4,8 @@ import type { Stall } from "../../../../schemas/nominations/stage.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { buildDeskRows } from "../../actions/desk-rows.ts";
-import type { DeskRow } from "../../actions/desk.rules.ts";
+import { buildDeskRows } from "../desk-rows.ts";
+import type { DeskRow } from "../desk.rules.ts";
 import type { WaitDeps, WaitOptions } from "../../../work/stalls/load-waits.ts";
 import {
   type DossierWait,

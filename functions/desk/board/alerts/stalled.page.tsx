@@ -8,7 +8,7 @@ import { ActionList } from "../../../platform/components/action-list.tsx";
 import { uiMessages } from "../../../platform/messages/ui.messages.ts";
 import { findViewerSeat } from "../../../platform/pure/permissions.ts";
 import { maxBulkSelection } from "../../actions/bulk-action.rules.ts";
-import type { StalledRow } from "../../actions/desk.rules.ts";
+import type { StalledRow } from "../desk.rules.ts";
 import { PageLinks } from "../../../platform/components/page-links.tsx";
 import {
   describeUnreached,

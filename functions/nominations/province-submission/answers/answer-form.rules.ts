@@ -15,7 +15,7 @@ import { normaliseForSearch } from "../../../../schemas/values/normalise-text.ts
 import type { FieldDefinition } from "../../../platform/forms/field-types.rules.ts";
 import { field } from "../../../platform/forms/field.rules.ts";
 import { defineForm } from "../../../platform/forms/form.rules.ts";
-import { getSubmissionKind } from "../../dossier/province-submission.rules.ts";
+import { getSubmissionKind } from "../province-submission.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 
 /** Names an entry in forms. */

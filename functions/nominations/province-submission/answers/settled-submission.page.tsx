@@ -15,9 +15,9 @@ import { usePageContext } from "../../../platform/components/use-page-context.ts
 import { Form, FormField, FormFields } from "../../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
-import { SignatureFacts } from "../../dossier-view/dossier-parts.page.tsx";
+import { SignatureFacts } from "../../dossier/view/dossier-parts.page.tsx";
 import { submissionFactMessages } from "../../dossier/submission-facts.messages.ts";
-import type { UploadStatus } from "../../files/files.rules.ts";
+import type { UploadStatus } from "../../documents/files.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
 import {
   CertificatesLink,

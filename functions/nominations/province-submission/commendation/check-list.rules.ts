@@ -8,7 +8,7 @@ import {
   normaliseUnitName,
 } from "../../../../schemas/values/normalise-text.ts";
 import { isPrintable } from "../../../../schemas/values/printable.ts";
-import { isMeritTooLong, normaliseMerit } from "../../report-content/merit.rules.ts";
+import { isMeritTooLong, normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import type { Listed } from "../draw/submission-document.rules.ts";
 import { type commendationMessages, maxNameChars } from "./commendation.messages.ts";
 import type { ListColumn, ListRow } from "./list-sheet.rules.ts";

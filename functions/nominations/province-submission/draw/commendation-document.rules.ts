@@ -1,7 +1,7 @@
 import { provincialDecisionCode } from "../../../../schemas/catalogue/documents/letter-templates.ts";
 import type { PrintedCertificates } from "../../../../schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "../../../../schemas/documents/document.ts";
-import { formatSubmissionNumber } from "../../dossier/province-submission.rules.ts";
+import { formatSubmissionNumber } from "../province-submission.rules.ts";
 import { stateLegalBases } from "../../letters/bases.rules.ts";
 import {
   addressHolder,
@@ -9,7 +9,7 @@ import {
   certificateMessages,
 } from "../../letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds, formatMerits } from "../../letters/grant.rules.ts";
-import { normaliseMerit } from "../../report-content/merit.rules.ts";
+import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import {
   buildLetterhead,
   buildRow,

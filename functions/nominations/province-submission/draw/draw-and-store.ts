@@ -16,7 +16,7 @@ import {
 import { withoutAcademicTitles } from "../../../platform/pure/people/academic-titles.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { citeSubmission } from "../../dossier/province-submission.rules.ts";
+import { citeSubmission } from "../province-submission.rules.ts";
 import { loadAwardsByUnit } from "../../eligibility/past-awards.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";

@@ -11,10 +11,7 @@ import type { ProvinceSubmission } from "../../../../schemas/submissions/provinc
 import type { SubmissionCitation } from "../../../../schemas/submissions/submission-reference.ts";
 import { formatOfficialDate } from "../../../../schemas/values/dates.ts";
 import { compareNominees } from "../../../../schemas/values/name-order.ts";
-import {
-  formatSubmissionNumber,
-  getSubmissionCode,
-} from "../../dossier/province-submission.rules.ts";
+import { formatSubmissionNumber, getSubmissionCode } from "../province-submission.rules.ts";
 import {
   formatSubmissionCitation,
   standardLegalBases,
@@ -27,7 +24,7 @@ import {
   formatMerits,
 } from "../../letters/grant.rules.ts";
 import { letterMessages } from "../../letters/letter.messages.ts";
-import { normaliseMerit } from "../../report-content/merit.rules.ts";
+import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 
 /** `award` is the one that is proposed. */
 export type Listed = Pick<Nomination, "award" | "merit" | "nominee">;

@@ -5,15 +5,15 @@ import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import type { Reply } from "../../../platform/reply.ts";
 import { showDeadLink } from "../../../auth/dead-link.ts";
-import { reviewAddressFromParams } from "../../routing/resolve-review-link.ts";
+import { reviewAddressFromParams } from "../resolve-review-link.ts";
 import {
   redirectToSubmissionFile,
   redirectToSubmittedFile,
-} from "../../files/redirect-to-submitted-file.ts";
+} from "../../documents/redirect-to-submitted-file.ts";
 import { loadReview } from "../load-review.ts";
 import { sharedDocumentsSegment, redirectToSharedDocument } from "./redirect-to-shared-document.ts";
 import { loadLinkedDossier } from "../load-review-content.ts";
-import { parseSubmissionFileName } from "../../dossier/province-submission.rules.ts";
+import { parseSubmissionFileName } from "../../province-submission/province-submission.rules.ts";
 
 type LinkRequest = Pick<PageRequest, "params" | "pageContext" | "query"> & {
   readonly token: string;

@@ -7,9 +7,9 @@ import { NotFound } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { seeOther, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { resolveReviewerLink, reviewAddressFromPath } from "../../routing/resolve-review-link.ts";
-import { buildReviewPath, reviewPathOfLink } from "../../waiting/waiting.rules.ts";
-import { loadReviewingSeats, loadPendingWork } from "../../waiting/pending-work.ts";
+import { resolveReviewerLink, reviewAddressFromPath } from "../resolve-review-link.ts";
+import { buildReviewPath, reviewPathOfLink } from "../../stages/waiting.rules.ts";
+import { loadReviewingSeats, loadPendingWork } from "../../stages/pending-work.ts";
 import { loadReview } from "../load-review.ts";
 
 type LinkRequest = Pick<PageRequest, "pageContext" | "params"> & { readonly token: string };

@@ -3,7 +3,7 @@ import { NotFound } from "../../../platform/pure/errors.ts";
 import type { Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { showDeadLink } from "../../../auth/dead-link.ts";
-import { resolveReviewerLink } from "../../routing/resolve-review-link.ts";
+import { resolveReviewerLink } from "../resolve-review-link.ts";
 import { loadListForReviewer } from "../list/load-list-for-reviewer.ts";
 import type { FileOpener } from "../../../platform/http/file-reply.ts";
 

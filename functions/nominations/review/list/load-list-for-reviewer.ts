@@ -5,8 +5,8 @@ import { Id } from "../../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../../schemas/registry/registry.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { nominationIdForRow } from "../../dossier/people-list.rules.ts";
-import { loadReviewingSeats } from "../../waiting/pending-work.ts";
+import { nominationIdForRow } from "../../people-list/people-list.rules.ts";
+import { loadReviewingSeats } from "../../stages/pending-work.ts";
 
 type ListForReviewer = {
   readonly list: PeopleList;

@@ -14,14 +14,14 @@ import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
 import type { ListReviewContent } from "../review-content.rules.ts";
 import { nextStageTitle } from "../review.rules.ts";
-import { reviewMessages } from "../../dossier-view/review.messages.ts";
-import { pendingDueDate, pendingReviewsUrl, buildReviewPath } from "../../waiting/waiting.rules.ts";
-import { pendingReviewMessages } from "../../waiting/waiting.messages.ts";
+import { reviewMessages } from "../review.messages.ts";
+import { pendingDueDate, pendingReviewsUrl, buildReviewPath } from "../../stages/waiting.rules.ts";
+import { pendingReviewMessages } from "../../stages/waiting.messages.ts";
 import {
   MissingSubmissionNotice,
   AnswerRecordedNotice,
-} from "../../dossier-view/dossier-parts.page.tsx";
-import { DocumentFolds, SubmissionFold } from "../../dossier-view/dossier-reading.page.tsx";
+} from "../../dossier/view/dossier-parts.page.tsx";
+import { DocumentFolds, SubmissionFold } from "../../dossier/view/dossier-reading.page.tsx";
 import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
 import type { listReviewForm } from "../review-form.rules.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";

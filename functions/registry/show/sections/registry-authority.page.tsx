@@ -3,14 +3,14 @@ import type { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { formatDateTime, formatShortDate } from "../../../../schemas/values/dates.ts";
-import { approvalMessages } from "../../proposals/agree.messages.ts";
-import { mergeMessages } from "../../units/merge.messages.ts";
+import { approvalMessages } from "../../second-approval/agree.messages.ts";
+import { mergeMessages } from "../../merge/merge.messages.ts";
 import { formatMerger } from "../../../../schemas/rules/registry/merger.rules.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
-import { describeRuleChanges } from "../../vote-rules/regulation.rules.ts";
+import { describeRuleChanges } from "../../vote-regulations/regulation.rules.ts";
 import { authorityMessages } from "./authority.messages.ts";
 import type { PendingProposal } from "../registry-view.rules.ts";
-import { registryMessages } from "../../editing/registry.messages.ts";
+import { registryMessages } from "../../registry.messages.ts";
 
 /** Returns the subject and change cells of a proposal's table row. */
 const describeProposal = (

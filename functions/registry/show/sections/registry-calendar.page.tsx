@@ -4,8 +4,8 @@ import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { ValidityCell } from "../../editing/validity-cell.page.tsx";
-import { registryMessages } from "../../editing/registry.messages.ts";
+import { ValidityCell } from "../../validity-cell.page.tsx";
+import { registryMessages } from "../../registry.messages.ts";
 
 type SeasonsProps = {
   readonly seasons: readonly Season[];

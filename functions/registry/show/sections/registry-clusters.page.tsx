@@ -2,9 +2,9 @@ import { routes } from "../../../../schemas/routes/routes.ts";
 import { compareAlliances } from "../../../../schemas/values/name-order.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { scaleMessages } from "../../scale/scale.messages.ts";
+import { scaleMessages } from "../../season/scale/scale.messages.ts";
 import type { ClustersView } from "../registry-view.rules.ts";
-import { registryMessages } from "../../editing/registry.messages.ts";
+import { registryMessages } from "../../registry.messages.ts";
 import { subjectMessages } from "../subjects.messages.ts";
 
 type Props = { readonly view: ClustersView };

@@ -3,9 +3,9 @@ import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.t
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { describeRuleChanges } from "../../vote-rules/regulation.rules.ts";
-import { registryMessages } from "../../editing/registry.messages.ts";
-import { ValidityCell } from "../../editing/validity-cell.page.tsx";
+import { describeRuleChanges } from "../../vote-regulations/regulation.rules.ts";
+import { registryMessages } from "../../registry.messages.ts";
+import { ValidityCell } from "../../validity-cell.page.tsx";
 
 type Props = {
   readonly day: LocalDate;

@@ -9,9 +9,9 @@ import { resolveVoteRule } from "../../../votes/session/applicable-rule.rules.ts
 import {
   describePassingShare,
   describeRuleSource,
-} from "../../../votes/schedule/describe-rule.rules.ts";
-import { regulationMessages } from "../../vote-rules/regulate.messages.ts";
-import { votingBodiesOf } from "../../vote-rules/regulation.rules.ts";
+} from "../../../votes/session/describe-rule.rules.ts";
+import { regulationMessages } from "../../vote-regulations/regulate.messages.ts";
+import { votingBodiesOf } from "../../vote-regulations/regulation.rules.ts";
 
 type Props = {
   readonly day: LocalDate;

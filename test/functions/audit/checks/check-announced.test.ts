@@ -3,7 +3,7 @@ import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { checkAnnouncedResults } from "../../../../functions/audit/checks/check-announced.rules.ts";
 import type { NominationRecord } from "../../../../functions/audit/checks/check-nominations.rules.ts";
 import { genesisHash, chainEvents } from "../../../../schemas/values/audit-chain.ts";
-import { buildAnnouncement } from "../../../../functions/votes/announce/announcement.rules.ts";
+import { buildAnnouncement } from "../../../../functions/votes/results/announcement.rules.ts";
 import type { NewEvent } from "../../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aCountedSession } from "../../../support/a-counted-session.ts";

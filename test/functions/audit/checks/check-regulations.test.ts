@@ -5,7 +5,7 @@ import {
   verifyAppliedRegulations,
   verifySeats,
 } from "../../../../functions/audit/verify/verify-seats.ts";
-import { regulationLogFacts } from "../../../../functions/registry/vote-rules/regulation.rules.ts";
+import { regulationLogFacts } from "../../../../functions/registry/vote-regulations/regulation.rules.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { aSession } from "../../../support/a-session.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { buildPledgeInvitations } from "../../../../functions/campaigns/pledge-invitations.ts";
 import { admitLate } from "../../../../functions/campaigns/late/admit-late.ts";
-import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
 import { setSeasonDays } from "../../../../functions/registry/season/set-season-days.ts";

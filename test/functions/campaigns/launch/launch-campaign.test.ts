@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { launchCampaign } from "../../../../functions/campaigns/launch/launch-campaign.ts";
-import { showRegistered } from "../../../../functions/campaigns/registered/show-registered.ts";
+import { showRegistered } from "../../../../functions/campaigns/register/show-registered.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";

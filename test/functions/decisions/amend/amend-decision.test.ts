@@ -7,7 +7,7 @@ import {
   type AmendmentInput,
 } from "../../../../functions/decisions/amend/start-amendment.ts";
 import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
-import { showDecision } from "../../../../functions/decisions/status/show-decision.ts";
+import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";

@@ -6,7 +6,7 @@ import { listDecisions } from "../../../../functions/decisions/draft/list-decisi
 import { startDecision } from "../../../../functions/decisions/draft/start-decision.ts";
 import { loadUndecidedNominations } from "../../../../functions/decisions/draft/undecided-nominations.ts";
 import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
-import { showDecision } from "../../../../functions/decisions/status/show-decision.ts";
+import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { approveDecision } from "../../../../functions/decisions/sign/approve-decision.ts";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";

@@ -5,7 +5,7 @@ import { recoverSignedPlaces } from "../../../../functions/audit/recover-signed-
 import { printCertificates } from "../../../../functions/decisions/certificates/print-certificates.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
-import { showDecision } from "../../../../functions/decisions/status/show-decision.ts";
+import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import type { IssuedDocument } from "../../../../schemas/decision.ts";

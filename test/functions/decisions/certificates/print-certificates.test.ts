@@ -6,7 +6,7 @@ import { drawCertificates } from "../../../../functions/adapters/pdf/draw-certif
 import { printCertificates } from "../../../../functions/decisions/certificates/print-certificates.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
-import { showDecision } from "../../../../functions/decisions/status/show-decision.ts";
+import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";

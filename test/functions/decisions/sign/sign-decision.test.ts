@@ -1,7 +1,7 @@
 import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { buildSignatureRequestEmails } from "../../../../functions/decisions/signer/ask-signer.ts";
+import { buildSignatureRequestEmails } from "../../../../functions/decisions/sign/ask-signer.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { showDraft } from "../../../../functions/decisions/sign/show-draft.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showDecision } from "../../../../functions/decisions/status/show-decision.ts";
+import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { showDecision } from "../../../../functions/decisions/status/show-decision.ts";
+import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";

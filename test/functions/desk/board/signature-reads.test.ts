@@ -2,7 +2,7 @@ import { it, onTestFinished } from "vitest";
 import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
-import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";

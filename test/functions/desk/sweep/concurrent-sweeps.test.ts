@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
-import { withdrawNomination } from "../../../../functions/desk/withdraw/withdraw-nomination.ts";
+import { withdrawNomination } from "../../../../functions/desk/actions/withdraw-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -1,5 +1,5 @@
 import { describe as suite, expect, it } from "vitest";
-import { applyDetailChanges } from "../../../../functions/nominations/report-content/details.rules.ts";
+import { applyDetailChanges } from "../../../../functions/nominations/achievement-report/details.rules.ts";
 import {
   getNominationDetails,
   editableFields,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildSubmission } from "../../../../functions/nominations/routing/submission.rules.ts";
+import { buildSubmission } from "../../../../functions/nominations/submit/submission.rules.ts";
 import { officerRoutes } from "../../../support/officer-routes.ts";
 
 const merit = "Tạo việc làm cho 120 lao động";

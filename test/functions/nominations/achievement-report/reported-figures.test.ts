@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   selectFiguresToAsk,
   parseWorkerCounts,
-} from "../../../../functions/nominations/report-content/reported-figures.rules.ts";
+} from "../../../../functions/nominations/achievement-report/reported-figures.rules.ts";
 import { awardCodes, awards, needsOnlyMerit } from "../../../../schemas/catalogue/awards.ts";
 import { getReportOutline } from "../../../../schemas/catalogue/documents/outlines.ts";
 

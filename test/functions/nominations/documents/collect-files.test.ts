@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
-import { describeFileRefusal } from "../../../../functions/nominations/files/refusals.messages.ts";
+import { describeFileRefusal } from "../../../../functions/nominations/documents/refusals.messages.ts";
 import type { DossierFile } from "../../../../schemas/files/dossier.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";

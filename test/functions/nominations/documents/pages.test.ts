@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import {
   currentFiles,
   filesOfVersion,
-} from "../../../../functions/nominations/files/file-order.rules.ts";
+} from "../../../../functions/nominations/documents/file-order.rules.ts";
 import {
   hashDossier,
   buildSubmission,
-} from "../../../../functions/nominations/routing/submission.rules.ts";
-import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
+} from "../../../../functions/nominations/submit/submission.rules.ts";
+import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";

@@ -7,7 +7,7 @@ import {
   findRevokedAwardLines,
 } from "../../../../functions/nominations/eligibility/new-nomination.rules.ts";
 import { formatObstacle } from "../../../../functions/nominations/eligibility/start.messages.ts";
-import { parseVietnamDateTime } from "../../../../functions/votes/schedule/session-form.rules.ts";
+import { parseVietnamDateTime } from "../../../../functions/votes/session/open/session-form.rules.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";
 
 const aPastAward = (award: string, nominee: string, year: number) => ({

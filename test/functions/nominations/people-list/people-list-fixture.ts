@@ -3,7 +3,7 @@ import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write
 import { peopleSheetText } from "../../../../functions/nominations/people-list/people-list.messages.ts";
 import { nominatePeople } from "../../../../functions/nominations/people-list/nominate-people.ts";
 import { peopleColumns } from "../../../../functions/nominations/people-list/people-sheet.rules.ts";
-import { nominationIdForRow } from "../../../../functions/nominations/dossier/people-list.rules.ts";
+import { nominationIdForRow } from "../../../../functions/nominations/people-list/people-list.rules.ts";
 import { uploadPeopleList } from "../../../../functions/nominations/people-list/upload-people-list.ts";
 import type { Deps } from "../../../../functions/ports/deps.ts";
 import type { NominationDetails } from "../../../../schemas/nominations/nomination.ts";

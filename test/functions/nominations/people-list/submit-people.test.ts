@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import { collectListFiles } from "../../../../functions/nominations/documents/collect-list-files.ts";
-import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
+import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
 import type { Slot } from "../../../../schemas/catalogue/documents/slots.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";

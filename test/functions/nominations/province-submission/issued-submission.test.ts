@@ -2,7 +2,7 @@ import { jsx } from "hono/jsx";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { dynamoSubmissions } from "../../../../functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
-import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier-view/dossier-parts.page.tsx";
+import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier/view/dossier-parts.page.tsx";
 import { issueSubmission } from "../../../../functions/nominations/province-submission/issue-submission.ts";
 import type { SubmissionStore } from "../../../../functions/ports/nominations/submissions.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";

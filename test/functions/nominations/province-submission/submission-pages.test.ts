@@ -1,10 +1,10 @@
 import { jsx } from "hono/jsx";
 import { expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
-import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier-view/dossier-parts.page.tsx";
+import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier/view/dossier-parts.page.tsx";
 import { prepareSubmission } from "../../../../functions/nominations/province-submission/prepare-submission.ts";
 import { prepareForm } from "../../../../functions/nominations/province-submission/submission-forms.rules.ts";
-import { planStageRoute } from "../../../../functions/nominations/routing/routes.rules.ts";
+import { planStageRoute } from "../../../../functions/nominations/stages/routes.rules.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aPageRequest } from "../../../support/a-request.ts";

@@ -5,7 +5,7 @@ import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { indexUnsubmitted } from "../../../../functions/adapters/dynamodb/migrations/index-unsubmitted.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { prepareSubmission } from "../../../../functions/nominations/province-submission/prepare-submission.ts";
-import { planStageRoute } from "../../../../functions/nominations/routing/routes.rules.ts";
+import { planStageRoute } from "../../../../functions/nominations/stages/routes.rules.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { type Nomination, ReportedNomination } from "../../../../schemas/nominations/nomination.ts";
 import { maxSubmissionEntries } from "../../../../schemas/submissions/province-submission.ts";

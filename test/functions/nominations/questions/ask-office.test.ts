@@ -6,7 +6,7 @@ import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-que
 import { answerForOffice } from "../../../../functions/nominations/questions/answer-for-office.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
 import { handleQuestionsPage } from "../../../../functions/nominations/questions/handle-questions-page.ts";
-import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import {

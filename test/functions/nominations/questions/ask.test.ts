@@ -3,7 +3,7 @@ import { sendReminders as remindAll } from "../../../../functions/desk/actions/r
 import { answerQuestionsByLink } from "../../../../functions/nominations/questions/answer-by-link.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
 import { handleQuestionsPage } from "../../../../functions/nominations/questions/handle-questions-page.ts";
-import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import {
   aReviewRequest,

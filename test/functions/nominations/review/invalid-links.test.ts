@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
-import { recordAnswerAndResume } from "../../../../functions/nominations/routing/answer-stage.ts";
+import { recordAnswerAndResume } from "../../../../functions/nominations/stages/answer-stage.ts";
 import { openReviewedFile } from "../../../../functions/nominations/review/files/open-reviewed-file.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";

@@ -4,7 +4,7 @@ import { answerLinkedReview } from "../../../../functions/nominations/review/ans
 import { redirectReviewedFile } from "../../../../functions/nominations/review/files/redirect-reviewed-file.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
-import { buildReviewPath } from "../../../../functions/nominations/waiting/waiting.rules.ts";
+import { buildReviewPath } from "../../../../functions/nominations/stages/waiting.rules.ts";
 import { linkTokenPlaceholder } from "../../../../schemas/messaging/mail.ts";
 import { aReviewRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -1,12 +1,12 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { recordAnswerAndResume } from "../../../../functions/nominations/routing/answer-stage.ts";
-import { diffLines } from "../../../../functions/nominations/evidence/resubmission.rules.ts";
+import { recordAnswerAndResume } from "../../../../functions/nominations/stages/answer-stage.ts";
+import { diffLines } from "../../../../functions/nominations/dossier/view/resubmission.rules.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { toStageOutcome } from "../../../../functions/nominations/review/review.rules.ts";
 import { awaitRevision } from "../../../../functions/nominations/stages/await-revision.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
-import { buildSubmission } from "../../../../functions/nominations/routing/submission.rules.ts";
+import { buildSubmission } from "../../../../functions/nominations/submit/submission.rules.ts";
 import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
 import type { Nomination, ReturnReason } from "../../../../schemas/nominations/nomination.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openReviewedFile } from "../../../../functions/nominations/review/files/open-reviewed-file.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { reviewPeopleList } from "../../../../functions/nominations/review/list/review-list.ts";
-import { buildReviewPath } from "../../../../functions/nominations/waiting/waiting.rules.ts";
+import { buildReviewPath } from "../../../../functions/nominations/stages/waiting.rules.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";

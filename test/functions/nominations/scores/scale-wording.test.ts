@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { scoreSelf } from "../../../../functions/nominations/scores/score-self.ts";
-import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aBloc, blocFixture, blocSeason } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";

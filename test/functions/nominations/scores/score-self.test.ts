@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { scoreSelf } from "../../../../functions/nominations/scores/score-self.ts";
-import { hashDossier } from "../../../../functions/nominations/routing/submission.rules.ts";
-import { submitDossier } from "../../../../functions/nominations/routing/submit-dossier.ts";
+import { hashDossier } from "../../../../functions/nominations/submit/submission.rules.ts";
+import { submitDossier } from "../../../../functions/nominations/submit/submit-dossier.ts";
 import { anAcceptedFile, aDraft, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";

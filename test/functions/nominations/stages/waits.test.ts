@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { recordAnswerAndResume } from "../../../../functions/nominations/routing/answer-stage.ts";
+import { recordAnswerAndResume } from "../../../../functions/nominations/stages/answer-stage.ts";
 import { awaitRevision } from "../../../../functions/nominations/stages/await-revision.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { escalateStage } from "../../../../functions/nominations/stages/escalate-stage.ts";

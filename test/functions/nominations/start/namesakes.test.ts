@@ -9,8 +9,8 @@ import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { voteFixture } from "../../votes/vote-fixture.ts";
 import { aPerson, peopleListDriver } from "../people-list/people-list-fixture.ts";
-import { withdrawNomination } from "../../../../functions/desk/withdraw/withdraw-nomination.ts";
-import { openSessionRoute } from "../../../../functions/votes/open/open-session.ts";
+import { withdrawNomination } from "../../../../functions/desk/actions/withdraw-nomination.ts";
+import { openSessionRoute } from "../../../../functions/votes/session/open/open-session.ts";
 
 const name = "Nguyễn Văn Hùng";
 const organisationId = "htx-po-ko";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   planStageRoute,
   type StageRouteInput,
-} from "../../../../functions/nominations/routing/routes.rules.ts";
+} from "../../../../functions/nominations/stages/routes.rules.ts";
 
 describe("routeFor", () => {
   it.each<[string, StageRouteInput, readonly string[]]>([

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
-import { withdrawDossier } from "../../../../functions/desk/withdraw/withdraw-nomination.ts";
-import { hashDossier } from "../../../../functions/nominations/routing/submission.rules.ts";
-import { submitDossier } from "../../../../functions/nominations/routing/submit-dossier.ts";
+import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-nomination.ts";
+import { hashDossier } from "../../../../functions/nominations/submit/submission.rules.ts";
+import { submitDossier } from "../../../../functions/nominations/submit/submit-dossier.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aDraft, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -3,11 +3,11 @@ import { peopleTable } from "../../../../functions/nominations/people-list/peopl
 import {
   parseScaleSheet,
   scaleTable,
-} from "../../../../functions/registry/scale/scale-sheet.rules.ts";
-import { cooperativesTable } from "../../../../functions/registry/sheet/cooperatives-table.rules.ts";
-import { readSheetRows } from "../../../../functions/registry/sheet/read-sheet.rules.ts";
-import { buildLookups } from "../../../../functions/registry/sheet/sheet-lookups.rules.ts";
-import { registryMessages } from "../../../../functions/registry/editing/registry.messages.ts";
+} from "../../../../functions/registry/season/scale/scale-sheet.rules.ts";
+import { cooperativesTable } from "../../../../functions/registry/import/cooperatives-table.rules.ts";
+import { readSheetRows } from "../../../../functions/registry/import/read-sheet.rules.ts";
+import { buildLookups } from "../../../../functions/registry/import/sheet-lookups.rules.ts";
+import { registryMessages } from "../../../../functions/registry/registry.messages.ts";
 import shipped from "../../../../schemas/data/registry.json" with { type: "json" };
 import { isRegistrationNumber } from "../../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { aSheet, uploadTable, writeSheets } from "./upload-table.ts";

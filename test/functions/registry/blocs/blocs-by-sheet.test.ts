@@ -8,7 +8,7 @@ import {
 } from "../../../support/bloc-fixture.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
-import { registrySheetDriver, type RegistrySheetRow } from "../sheet/registry-sheet-fixture.ts";
+import { registrySheetDriver, type RegistrySheetRow } from "../import/registry-sheet-fixture.ts";
 
 let deps: BlocFixture;
 let sheet: ReturnType<typeof registrySheetDriver>;

@@ -4,15 +4,15 @@ import { createClusterReassigner } from "../../../../functions/desk/sweep/reassi
 import {
   assignScoreChecker,
   loadScoringScale,
-} from "../../../../functions/nominations/scoring/scoring-scale.ts";
-import { buildScoreCheckMails } from "../../../../functions/nominations/stages/score-check-mails.ts";
+} from "../../../../functions/nominations/scores/scoring-scale.ts";
+import { buildScoreCheckMails } from "../../../../functions/nominations/scores/score-check-mails.ts";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
-import { showBlocs } from "../../../../functions/registry/bloc-table/show-blocs.ts";
+import { showBlocs } from "../../../../functions/registry/blocs/show-blocs.ts";
 import { copyBlocs } from "../../../../functions/registry/blocs/copy-blocs.ts";
 import { editBloc } from "../../../../functions/registry/blocs/edit-bloc.ts";
-import { editCluster } from "../../../../functions/registry/cluster/edit-cluster.ts";
-import { editScale } from "../../../../functions/registry/scale/edit-scale.ts";
+import { editCluster } from "../../../../functions/registry/clusters/edit-cluster.ts";
+import { editScale } from "../../../../functions/registry/season/scale/edit-scale.ts";
 import { findStageWork } from "../../../../functions/work/kinds.rules.ts";
 import { loadDossiers } from "../../../../functions/work/records/load-dossiers.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";

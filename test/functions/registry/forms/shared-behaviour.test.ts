@@ -3,8 +3,8 @@ import { launchCampaign } from "../../../../functions/campaigns/launch/launch-ca
 import { registerUnit } from "../../../../functions/campaigns/register/register-unit.ts";
 import type { SignedInRequest } from "../../../../functions/platform/page.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
-import { editCluster } from "../../../../functions/registry/cluster/edit-cluster.ts";
-import { correctPerson } from "../../../../functions/registry/correct/correct-person.ts";
+import { editCluster } from "../../../../functions/registry/clusters/edit-cluster.ts";
+import { correctPerson } from "../../../../functions/registry/people/correct-person.ts";
 import { joinForm, toJoinRequest } from "../../../../functions/registry/join/join.rules.ts";
 import { mergeAlliances } from "../../../../functions/registry/merge/merge-alliances.ts";
 import { editOrganisation } from "../../../../functions/registry/organisations/edit-organisation.ts";

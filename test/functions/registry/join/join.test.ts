@@ -3,8 +3,8 @@ import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import { createDraftNomination } from "../../../../functions/nominations/start/create-draft.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
-import { answerJoinRequestAsManager } from "../../../../functions/registry/join-requests/answer-as-manager.ts";
-import { answerJoinRequestByLink } from "../../../../functions/registry/join-requests/answer-join-request-by-link.ts";
+import { answerJoinRequestAsManager } from "../../../../functions/registry/join/answer-as-manager.ts";
+import { answerJoinRequestByLink } from "../../../../functions/registry/join/answer-join-request-by-link.ts";
 import { requestToJoin } from "../../../../functions/registry/join/request-to-join.ts";
 import { verifyJoinCode } from "../../../../functions/registry/join/verify-join-code.ts";
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";

@@ -20,7 +20,7 @@ import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { anApproval, decisionFixture } from "../../decisions/decision-fixture.ts";
-import { findDoubts } from "../../../../functions/nominations/report-content/doubts.rules.ts";
+import { findDoubts } from "../../../../functions/nominations/achievement-report/doubts.rules.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeEach(async () => {

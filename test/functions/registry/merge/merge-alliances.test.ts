@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { mergeAlliances } from "../../../../functions/registry/merge/merge-alliances.ts";
 import { undoMerger } from "../../../../functions/registry/merge/undo-merger.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
-import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts";
+import { showSeatLog } from "../../../../functions/registry/seats/log/show-seat-log.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";

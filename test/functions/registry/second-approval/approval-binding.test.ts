@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { answerProposal } from "../../../../functions/registry/second-approval/answer-proposal.ts";
 import { saveCorrection } from "../../../../functions/registry/people/correct-record.ts";
-import { handOverSeat } from "../../../../functions/registry/seats/hand-over-seat.ts";
+import { handOverSeat } from "../../../../functions/registry/seats/hand-over/hand-over-seat.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { actorFromSeat } from "../../../../functions/platform/pure/permissions.ts";

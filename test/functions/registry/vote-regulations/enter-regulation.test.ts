@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts";
+import { showSeatLog } from "../../../../functions/registry/seats/log/show-seat-log.ts";
 import { enterRegulation } from "../../../../functions/registry/vote-regulations/enter-regulation.ts";
 import { withdrawRegulation } from "../../../../functions/registry/vote-regulations/withdraw-regulation.ts";
-import { simulateRegulation } from "../../../../functions/registry/vote-rules/simulate-regulation.ts";
+import { simulateRegulation } from "../../../../functions/registry/vote-regulations/simulate-regulation.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
 import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";

@@ -1,7 +1,7 @@
 import { strFromU8, unzipSync } from "fflate";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { clusterAfterMergers } from "../../../../functions/registry/units/mergers.rules.ts";
+import { clusterAfterMergers } from "../../../../functions/registry/merge/mergers.rules.ts";
 import { buildResultsReport } from "../../../../functions/reports/results/results.rules.ts";
 import type { Amendment, Decision } from "../../../../schemas/decision.ts";
 import { type Cluster, Organisation } from "../../../../schemas/registry/registry.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
-import { recordAnswerAndResume } from "../../../../functions/nominations/routing/answer-stage.ts";
+import { recordAnswerAndResume } from "../../../../functions/nominations/stages/answer-stage.ts";
 import { grantSumKey } from "../../../../schemas/rules/result-sums.rules.ts";
 import { loadResultsReport } from "../../../../functions/reports/results/show-results.ts";
 import { formatResultsProse } from "../../../../functions/reports/results/results-prose.rules.ts";

@@ -5,7 +5,7 @@ import {
   ballotForm,
   type BallotPaper,
   buildBallotPaper,
-} from "../../../../functions/votes/casting/ballot.rules.ts";
+} from "../../../../functions/votes/ballot/ballot.rules.ts";
 import { stableId } from "../../../../infra/scenarios/demo/browser.ts";
 import {
   sampleCooperative,

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   type BallotPaper,
   parseBallotAnswers,
-} from "../../../../functions/votes/casting/ballot.rules.ts";
+} from "../../../../functions/votes/ballot/ballot.rules.ts";
 import { aCandidate, anId } from "../../../support/a-session.ts";
 
 const choices = ["agree", "disagree", "return", "abstain"] as const;

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { loadUploadDestination } from "../../../../functions/nominations/uploads/upload-destination.ts";
+import { loadUploadDestination } from "../../../../functions/nominations/documents/upload-destination.ts";
 import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerMeeting } from "../../../../functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "../../../../functions/votes/bloc-meeting/record-meeting.ts";

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from "vitest";
 import { nominationFactsBlock } from "../../../../functions/nominations/dossier/nomination.mails.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
-import { showNomination } from "../../../../functions/nominations/status/show-nomination.ts";
+import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
 import { blocFixture, type BlocFixture, blocSeason } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 

@@ -1,6 +1,6 @@
 import { s3DossierFiles } from "../../../../functions/adapters/s3/s3-dossier-files.ts";
 import { systemRandom } from "../../../../functions/adapters/system.ts";
-import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
+import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
 import { enterOpinionRoute } from "../../../../functions/votes/opinion/enter-opinion.ts";
 import { listOpinions } from "../../../../functions/votes/opinion/list-opinions.ts";
 import { showOwnOpinion } from "../../../../functions/votes/opinion/show-own-opinion.ts";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
-import { showSession } from "../../../../functions/votes/status/show-session.ts";
+import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import { recordReading } from "../../../../functions/votes/opinion/record-reading.ts";
 import type { BallotAnswer } from "../../../../schemas/votes/session.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { listSessions } from "../../../../functions/votes/status/list-sessions.ts";
-import { showSession } from "../../../../functions/votes/status/show-session.ts";
-import { resendBallotLink } from "../../../../functions/votes/session-actions/resend-ballot-link.ts";
+import { listSessions } from "../../../../functions/votes/session/view/list-sessions.ts";
+import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
+import { resendBallotLink } from "../../../../functions/votes/session/manage/resend-ballot-link.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest, aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -11,7 +11,7 @@ import { startSessionWorkflow } from "../../votes/session-machine.ts";
 import { agreeTo } from "../../votes/vote-fixture.ts";
 import { homeFixture } from "./home-fixture.ts";
 import { castBallot } from "../../../../functions/votes/ballot/cast-ballot.ts";
-import { openOwnBallot } from "../../../../functions/votes/session-actions/open-own-ballot.ts";
+import { openOwnBallot } from "../../../../functions/votes/ballot/open-own-ballot.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {

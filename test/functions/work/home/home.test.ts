@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
 import { resendOwnLinks } from "../../../../functions/work/home/resend-links.ts";
-import { nameStandIn } from "../../../../functions/registry/stand-in/name-stand-in.ts";
+import { nameStandIn } from "../../../../functions/registry/seats/stand-in/name-stand-in.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { endOfDay } from "../../../../schemas/values/dates.ts";
 import { aDraft, stageRecordFor } from "../../../support/a-nomination.ts";

@@ -5,7 +5,7 @@ import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts"
 import { awaitRevision } from "../../../../functions/nominations/stages/await-revision.ts";
 import { escalateStage } from "../../../../functions/nominations/stages/escalate-stage.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
-import { endSeat } from "../../../../functions/registry/seats/end-seat.ts";
+import { endSeat } from "../../../../functions/registry/seats/end-role/end-seat.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";

@@ -1,0 +1,74 @@
+import type { Decision } from "../../../schemas/decision.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { findAmendmentBlocker } from "../archive/legal-status.rules.ts";
+import { decisionDetailMessages } from "./decision.messages.ts";
+
+type Props = {
+  readonly decision: Decision;
+  readonly reminderRefusal?: ReminderRefusal | undefined;
+};
+
+/** Renders the desk's actions: remind or cancel before signing, amend once published. */
+export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
+  const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
+  const { id, state, version, pending } = decision;
+  if (state === "cancelled") {
+    return decision.amends ? null : (
+      <p>
+        <a href={`${routes.decisions()}?season=${decision.seasonId}`}>{messages.drawUpAnother}</a>
+      </p>
+    );
+  }
+  if (state === "waiting" && reminderRefusal) {
+    return (
+      <p>
+        {messages.noReminder[reminderRefusal]}{" "}
+        <a href={routes.decisionCancel(id)}>{messages.cancel}</a>
+      </p>
+    );
+  }
+  if (state === "waiting") {
+    return (
+      <form class="confirm" method="post" action={routes.decisionRemind(id)}>
+        <CsrfField />
+        <input type="hidden" name="form" value={String(version)} />
+        <p>{messages.remindNext}</p>
+        <div class="acts">
+          <Button>{messages.remind}</Button>
+          <a href={routes.decisionCancel(id)}>{messages.cancel}</a>
+        </div>
+      </form>
+    );
+  }
+  const blocker = findAmendmentBlocker(decision);
+  return (
+    <section aria-labelledby="acts">
+      <h2 id="acts">{messages.actsTitle}</h2>
+      {blocker === undefined ? (
+        <>
+          <p>{messages.actsLead}</p>
+          <LinkList
+            items={(["correct", "change", "revoke"] as const).map((act) => ({
+              href: routes.decisionAmendment(id, act),
+              title: messages.acts[act],
+              hint: messages.hints[act],
+            }))}
+          />
+        </>
+      ) : (
+        <p>
+          {messages.blocked[blocker]}{" "}
+          {blocker === "pending" && pending !== undefined && (
+            <a href={routes.decision(pending)}>{messages.seePending}</a>
+          )}
+        </p>
+      )}
+    </section>
+  );
+};

@@ -1,0 +1,70 @@
+import type { Decision } from "../../../schemas/decision.ts";
+import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatCancellationReason } from "../document/decision-names.rules.ts";
+import { decisionDetailMessages } from "./decision.messages.ts";
+
+type Props = { readonly decision: Decision };
+
+/** Renders a decision's amendments and its timeline, newest first. */
+export const DecisionHistory = ({ decision }: Props) => {
+  const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
+  const {
+    openedAt,
+    remindedAt,
+    approval,
+    publishedAt,
+    cancelled,
+    number,
+    amendedBy = [],
+  } = decision;
+  const items: TimelineItem[] = [
+    { at: openedAt, title: messages.events.opened },
+    ...(remindedAt === undefined ? [] : [{ at: remindedAt, title: messages.events.reminded }]),
+    ...(approval ? [{ at: approval.at, title: messages.events.signed, by: approval.name }] : []),
+    ...(approval && number !== undefined
+      ? [
+          {
+            at: approval.at,
+            title: messages.events.numbered,
+            detail: messages.byNumber(formatDecisionNumber(number)),
+          },
+        ]
+      : []),
+    ...(publishedAt === undefined ? [] : [{ at: publishedAt, title: messages.events.published }]),
+    ...(cancelled
+      ? [
+          {
+            at: cancelled.at,
+            title: messages.events.cancelled,
+            detail: formatCancellationReason(cancelled, language),
+          },
+        ]
+      : []),
+  ];
+  return (
+    <section aria-labelledby="history">
+      <h2 id="history">{messages.historyTitle}</h2>
+      {amendedBy.length > 0 && (
+        <>
+          <h3>{messages.amendedTitle}</h3>
+          <ul>
+            {amendedBy.map(({ by, act, number: amendmentNumber }) => (
+              <li>
+                {messages.events[act]}
+                {": "}
+                <a href={routes.decision(by)}>
+                  {messages.byNumber(formatDecisionNumber(amendmentNumber))}
+                </a>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <Timeline items={items.toReversed()} />
+    </section>
+  );
+};

@@ -1,0 +1,196 @@
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
+import {
+  formatDecisionNumber,
+  yearOf,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
+import { decisionCaption } from "../document/decision-names.rules.ts";
+import { decisionListMessages } from "./decisions.messages.ts";
+import { decisionLegalStatus } from "../archive/legal-status.rules.ts";
+import { DecisionActions } from "./decision-actions.page.tsx";
+import { DecisionHistory } from "./decision-history.page.tsx";
+import { decisionDetailMessages } from "./decision.messages.ts";
+import { SpellingNotice } from "./spelling-notice.page.tsx";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
+
+/**
+ * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a
+ * reminder was already sent today.
+ */
+export type DecisionNotice = keyof typeof decisionDetailMessages.vi.notices;
+
+type DecisionView = {
+  readonly decision: Decision;
+  /** Why the signer cannot be reminded now. */
+  readonly reminderRefusal?: ReminderRefusal | undefined;
+  readonly subject: string;
+  readonly season: string;
+  readonly lines: readonly CurrentAwardeeLine[];
+  /** Name of the signer; undefined if no seat holder is eligible. */
+  readonly signer: string | undefined;
+  /** Names of frozen awardees, who block the signing. */
+  readonly frozen: readonly string[];
+  /** Names of the recipients whom emails about this decision have not reached. */
+  readonly unreached: readonly string[];
+  /** Names of the awardees who cause a conflict of interest for the seat holders. */
+  readonly conflictingNames: readonly string[];
+  readonly notice: DecisionNotice | undefined;
+};
+
+/** Renders the desk's page for one decision: status, awardees, history and available actions. */
+export const DecisionPage = (view: DecisionView) => {
+  const { language } = usePageContext();
+  const { decision, subject, season, notice } = view;
+  const messages = decisionDetailMessages[language];
+  const title =
+    decision.number === undefined
+      ? messages.draftTitle
+      : messages.title(formatDecisionNumber(decision.number));
+  return (
+    <Layout title={title}>
+      {notice !== undefined && (
+        <Notice
+          kind={["changed", "before", "unheld", "enough"].includes(notice) ? "warning" : "done"}
+          title={messages.notices[notice].title}
+        >
+          <p>{messages.notices[notice].next}</p>
+        </Notice>
+      )}
+      <PageHead
+        title={title}
+        caption={`${decisionCaption(decision, language)} · ${season}`}
+        lead={subject}
+      />
+      <SpellingNotice decision={decision} lines={view.lines} names={[season, view.signer]} />
+      {view.frozen.length > 0 && (
+        <Notice kind="warning" title={messages.frozenTitle}>
+          <p>{messages.frozen(view.frozen.join("; "))}</p>
+        </Notice>
+      )}
+      {view.conflictingNames.length > 0 && (
+        <Notice kind="warning" title={messages.conflictTitle}>
+          <p>{messages.conflict(view.conflictingNames.join("; "))}</p>
+        </Notice>
+      )}
+      {view.unreached.length > 0 && (
+        <Notice kind="warning" title={messages.unreachedTitle(view.unreached.join(", "))}>
+          <p>{decision.state === "waiting" ? messages.unreached : messages.notNotified}</p>
+        </Notice>
+      )}
+      <DecisionSummary {...view} />
+      {decision.file && decision.number !== undefined && decision.date !== undefined && (
+        <div class="acts">
+          <ButtonLink href={routes.verifyDecisionPdf(decision.number, yearOf(decision.date))}>
+            {messages.file}
+          </ButtonLink>
+          <a href={routes.verifyDecision(decision.number, yearOf(decision.date))}>
+            {messages.check}
+          </a>
+        </div>
+      )}
+      <AwardeeTable {...view} />
+      <DecisionHistory decision={decision} />
+      <DecisionActions decision={decision} reminderRefusal={view.reminderRefusal} />
+      <p>
+        <a href={routes.decisions()}>{messages.back}</a>
+      </p>
+    </Layout>
+  );
+};
+
+const DecisionSummary = ({ decision, signer }: DecisionView) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = decisionDetailMessages[language];
+  const { state, openedAt, amends } = decision;
+  const standing =
+    state === "published" ? messages.standings[decisionLegalStatus(decision)] : undefined;
+  return (
+    <SummaryList
+      rows={[
+        { label: messages.state, value: standing ?? decisionListMessages[language].states[state] },
+        ...(state === "waiting"
+          ? [
+              {
+                label: messages.holder,
+                value: signer === undefined ? messages.seatVacant : messages.chairman(signer),
+              },
+              { label: messages.since, value: formatDateTime(openedAt, language) },
+              { label: messages.due, value: formatDeadline(signatureDue(decision), pageContext) },
+            ]
+          : []),
+        ...(amends
+          ? [
+              {
+                label: messages.subject,
+                value: (
+                  <a href={routes.decision(amends.decisionId)}>
+                    {messages.amends(formatDecisionNumber(amends.number))}
+                  </a>
+                ),
+              },
+              { label: messages.reason, value: amends.reason },
+              { label: messages.basis, value: amends.basis },
+              { label: messages.askedBy, value: amends.askedBy },
+            ]
+          : []),
+      ]}
+    />
+  );
+};
+
+const AwardeeTable = ({ decision, lines }: DecisionView) => {
+  const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
+  const title = messages.listTitle(formatAwardeeCount(decision.awardees, language));
+  const revokingDecisionNumber = (by: string) =>
+    (decision.amendedBy ?? []).find((amendment) => amendment.by === by)?.number ?? 0;
+  const rows = lines.map(({ nominationId, line, revokedBy }, index) => ({
+    name: <a href={routes.nomination(nominationId)}>{`${index + 1}. ${line.name}`}</a>,
+    part: [line.kind, line.place].filter((part) => part !== undefined).join(", "),
+    merit: (
+      <div>
+        {line.merit ?? messages.standardMerit}{" "}
+        {decision.state === "waiting" && (
+          <a href={`${routes.decisionAmendment(decision.id, "merit")}?nomination=${nominationId}`}>
+            {messages.editMerit}
+            <span class="hidden"> – {line.name}</span>
+          </a>
+        )}
+      </div>
+    ),
+    standing:
+      revokedBy === undefined
+        ? messages.inForce
+        : messages.revokedIn(formatDecisionNumber(revokingDecisionNumber(revokedBy))),
+  }));
+  const columns = [
+    { key: "name", title: messages.name },
+    { key: "part", title: messages.part },
+    ...(decision.amends ? [] : [{ key: "merit", title: messages.merit } as const]),
+  ] as const;
+  return (
+    <>
+      <h2>{title}</h2>
+      <DataTable
+        caption={title}
+        captionHidden
+        columns={
+          decision.amendedBy ? [...columns, { key: "standing", title: messages.standing }] : columns
+        }
+        rows={rows}
+      />
+    </>
+  );
+};

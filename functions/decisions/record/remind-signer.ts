@@ -1,0 +1,86 @@
+import type { Decision } from "../../../schemas/decision.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { latestMailPerRecipient } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadEligibleSigners, buildSignatureRequestEmails } from "../sign/ask-signer.ts";
+import { loadDecision } from "./find-decision.ts";
+import { listManualReminders } from "../../../schemas/rules/deadline.rules.ts";
+import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
+import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
+/**
+ * Sends the chairman a signing reminder, within the limit and at most once a day unless an email bounced. The reminder
+ * is saved before sending, on condition that the decision is unchanged since the form was shown.
+ */
+export async function remindSigner(
+  deps: DepsFrom<typeof dependencies>,
+  { params, form }: Pick<SignedInRequest, "params" | "form">,
+): Promise<Reply> {
+  const decision = await loadDecision(deps, params["id"]);
+  const redirectWith = (notice: ReminderRefusal | "reminded") =>
+    seeOther(`${routes.decision(decision.id)}?said=${notice}`);
+  const { version } = decision;
+  if (form.get("form") !== String(version)) return redirectWith("changed");
+  const now = deps.clock.now();
+  const signers = (await loadEligibleSigners(deps, decision)).eligible.map(
+    ({ person }) => person.id,
+  );
+  const hasBounced = await hasBouncedEmail(deps, decision, signers);
+  const refusal = findSignerReminderRefusal(
+    decision,
+    { hasSigner: signers.length > 0, hasBounced },
+    now,
+  );
+  if (refusal) return redirectWith(refusal);
+  const mails = await buildSignatureRequestEmails(deps, decision, true, `m${version}`);
+  // A reminder that replaces a bounced one does not count again.
+  const earlier = listManualReminders(decision);
+  const reminderTimes = [...(hasBounced ? earlier.slice(0, -1) : earlier), now];
+  try {
+    await deps.decisions.save({ ...decision, remindedAt: now, reminderTimes }, mails);
+    await deps.mailer.sendQueued(...mails);
+    return redirectWith("reminded");
+  } catch (error) {
+    if (!(error instanceof StaleWrite)) throw error;
+    return redirectWith("changed");
+  }
+}
+
+/** The board also counts a bounced digest, which is recorded under its recipient. */
+async function hasBouncedEmail(
+  { clock, mailRecords }: Pick<Deps, "clock" | "mailRecords">,
+  { id }: Decision,
+  signers: readonly string[],
+): Promise<boolean> {
+  const [own, undelivered] = await Promise.all([
+    mailRecords.listBySubject(id),
+    mailRecords.listUndelivered(clock.now()),
+  ]);
+  const mails = [
+    ...latestMailPerRecipient(own),
+    ...signers.flatMap((signer) => undelivered.get(signer) ?? []),
+  ];
+  return mails.some(({ state, personId }) => state === "bounced" && signers.includes(personId));
+}
+
+export const handler = page({
+  name: "remind-signer",
+  for: audiences.desk,
+  run: inject(dependencies, remindSigner),
+});

@@ -1,0 +1,92 @@
+import type { Decision } from "../../../schemas/decision.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import {
+  findUnreachedRecipients,
+  latestMailPerRecipient,
+} from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadEligibleSigners } from "../sign/ask-signer.ts";
+import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
+import { decisionSubject } from "../document/decision-names.rules.ts";
+import { loadDecision } from "./find-decision.ts";
+import { loadFrozenAwardees } from "./listed-nominations.ts";
+import { DecisionPage, type DecisionNotice } from "./decision.page.tsx";
+import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
+
+type ShowDecisionRequest = Pick<SignedInRequest, "pageContext" | "params" | "query">;
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailRecords,
+  providers.nominations,
+  providers.registry,
+];
+
+type ShowDecisionDeps = DepsFrom<typeof dependencies>;
+
+/** Shows the desk's page for one decision, including drafts and cancelled decisions. */
+export async function showDecision(
+  deps: ShowDecisionDeps,
+  { pageContext, params, query }: ShowDecisionRequest,
+): Promise<Reply> {
+  const decision = await loadDecision(deps, params["id"]);
+  const [season, organisations, { eligible, conflictingNames }, mails, frozen] =
+    await loadRelatedData(deps, decision);
+  if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
+  const signers = eligible.map(({ person }) => person.id);
+  const hasBounced = latestMailPerRecipient(mails).some(
+    ({ state, personId }) => state === "bounced" && signers.includes(personId),
+  );
+  return htmlReply(pageContext, DecisionPage, {
+    decision,
+    subject: decisionSubject(decision, season.kind),
+    season: season.name,
+    lines: currentAwardeeLines(decision, organisations),
+    signer: eligible[0]?.person.name,
+    // While the signature is pending, failed emails to former seat holders are irrelevant.
+    unreached: findUnreachedRecipients(mails, deps.clock.now())
+      .filter(({ personId }) => decision.state !== "waiting" || signers.includes(personId))
+      .map(({ name }) => name),
+    reminderRefusal: findSignerReminderRefusal(
+      decision,
+      { hasSigner: signers.length > 0, hasBounced },
+      deps.clock.now(),
+    ),
+    conflictingNames: decision.state === "waiting" ? conflictingNames : [],
+    frozen: frozen.map(({ nominee }) => nominee.name),
+    notice: notices.find((notice) => notice === query.get("said")),
+  });
+}
+
+function loadRelatedData(deps: ShowDecisionDeps, decision: Decision) {
+  return Promise.all([
+    deps.registry.findSeason(decision.seasonId),
+    deps.registry.findOrganisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
+    loadEligibleSigners(deps, decision),
+    deps.mailRecords.listBySubject(decision.id),
+    decision.state === "waiting" ? loadFrozenAwardees(deps, decision) : [],
+  ]);
+}
+
+const notices: readonly DecisionNotice[] = [
+  "before",
+  "reminded",
+  "drafted",
+  "cancelled",
+  "changed",
+  "merit",
+  "unheld",
+  "enough",
+];
+
+export const handler = page({
+  name: "show-decision",
+  for: audiences.desk,
+  prefetch: ({ params: { id = "" } }) => providers.decisions.get().find(id),
+  run: inject(dependencies, showDecision),
+});

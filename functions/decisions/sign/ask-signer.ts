@@ -1,0 +1,81 @@
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
+import { signatureRequestEmail } from "../record/decision.mails.ts";
+import { findConflictingAwardees } from "../../work/records/signer-conflicts.ts";
+import { noEligibleSignerEmail } from "./signer-conflicts.mails.ts";
+import { signingSeat } from "./signature-work.rules.ts";
+
+/**
+ * How long a signing link stays valid after the due date, so that a late signature is still
+ * possible.
+ */
+const graceSeconds = 60 * 86_400;
+
+/**
+ * Builds the emails that send a signing link to the current holders of the chairman's seat. Email
+ * ids include the due date and recipient, so a retry sends no duplicate, while a new due date or a
+ * new holder gets a new email. `reminder` makes the id of a manual reminder unique. Holders with a
+ * conflict of interest are skipped; if that leaves no signer, the emails go to the desk instead.
+ */
+export async function buildSignatureRequestEmails(
+  deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">,
+  decision: Decision,
+  isReminder: boolean,
+  reminder?: string,
+): Promise<Mail[]> {
+  const { registry, clock, publicUrl } = deps;
+  const due = signatureDue(decision);
+  const occasion = [toLocalDate(due), reminder].filter((part) => part !== undefined).join("-");
+  const storedSeason = await registry.findSeason(decision.seasonId);
+  const season = { name: storedSeason?.name ?? decision.seasonId };
+  const { eligible, conflictingNames } = await loadEligibleSigners(deps, decision);
+  if (conflictingNames.length > 0) {
+    const seat = { role: "desk", organisationId: nationalAllianceId } as const;
+    const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
+    return desk.map(({ person: to }) =>
+      noEligibleSignerEmail({ decision, season, to }, publicUrl, conflictingNames, occasion),
+    );
+  }
+  return eligible.map(({ person: to }) => ({
+    ...signatureRequestEmail(
+      { decision, season, to },
+      `${publicUrl}${routes.signLink(linkTokenPlaceholder)}`,
+      { occasion, again: isReminder, now: clock.now() },
+    ),
+    link: {
+      ...signingSeat,
+      purpose: "sign",
+      subjectId: decision.id,
+      occasion: 1,
+      personId: to.id,
+      email: to.email,
+      expires: addSeconds(due < clock.now() ? clock.now() : due, graceSeconds),
+    },
+  }));
+}
+
+/**
+ * Loads the seat holders who may sign a decision today. If all have a conflict of interest, also
+ * returns the names of the awardees who cause it.
+ */
+export async function loadEligibleSigners(
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
+  decision: Decision,
+): Promise<{
+  readonly eligible: readonly SeatHolder[];
+  readonly conflictingNames: readonly string[];
+}> {
+  const holders = await deps.registry.listSeatHolders(signingSeat, toLocalDate(deps.clock.now()));
+  const conflictsByHolder = await Promise.all(
+    holders.map(({ person }) => findConflictingAwardees(deps, decision, person)),
+  );
+  const eligible = holders.filter((_, index) => conflictsByHolder[index]?.length === 0);
+  const names = conflictsByHolder.flat().map(({ nominee }) => nominee.name);
+  return { eligible, conflictingNames: eligible.length > 0 ? [] : [...new Set(names)] };
+}

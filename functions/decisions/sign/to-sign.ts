@@ -1,0 +1,86 @@
+import type { Decision } from "../../../schemas/decision.ts";
+import { Id } from "../../../schemas/primitives.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { buildSignatureRequestEmails } from "./ask-signer.ts";
+import { PendingSignaturesPage, resendLinkOutcomes } from "./to-sign.page.tsx";
+import { signingSeat } from "./signature-work.rules.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
+type PendingSignaturesDeps = DepsFrom<typeof dependencies>;
+
+const decisionsPerPage = 20;
+
+/**
+ * Lists the decisions awaiting the signed-in chairman's signature. Signing requires the emailed
+ * link, because a session is weaker proof of identity. POST resends that link to the viewer only.
+ */
+export async function showPendingSignatures(
+  deps: PendingSignaturesDeps,
+  { pageContext, viewer, method, query, form }: SignedInRequest,
+): Promise<Reply> {
+  const { role, organisationId } = signingSeat;
+  if (!findViewerSeat(viewer, [role], organisationId))
+    throw new Forbidden("Only a holder of the signing seat may list pending signatures");
+  if (method === "POST") {
+    const id = Id.safeParse(form.get("decision")).data;
+    const decision = id === undefined ? undefined : await deps.decisions.find(id);
+    const outcome = await resendSigningLink(deps, decision, viewer.person);
+    return seeOther(`${routes.toSign()}?said=${outcome}`);
+  }
+  const now = deps.clock.now();
+  const [{ items, next }, { undelivered }] = await Promise.all([
+    deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("after") ?? undefined),
+    deps.mailRecords.listLatestUndelivered(now),
+  ]);
+  const waiting = items.filter(({ state }) => state === "waiting");
+  return htmlReply(pageContext, PendingSignaturesPage, {
+    email: viewer.person.email,
+    now,
+    next,
+    waiting: waiting.map((decision) => ({
+      decision,
+      missed: findUnreachedRecipients(undelivered.get(decision.id) ?? [], now).find(
+        ({ personId }) => personId === viewer.person.id,
+      )?.mail,
+    })),
+    notice: resendLinkOutcomes.find((outcome) => outcome === query.get("said")),
+  });
+}
+
+/** The email id includes the hour, which limits resends to one per hour. */
+const resendSigningLink = async (
+  deps: PendingSignaturesDeps,
+  decision: Decision | undefined,
+  { id }: Person,
+): Promise<(typeof resendLinkOutcomes)[number]> => {
+  if (decision?.state !== "waiting") return "gone";
+  const hour = deps.clock.now().slice(0, 13).replace("T", "-");
+  const mails = await buildSignatureRequestEmails(deps, decision, false, `own-${hour}`);
+  const viewerMails = mails.filter(({ to, link }) => to.personId === id && link !== undefined);
+  await deps.mailer.send(...viewerMails);
+  return viewerMails.length > 0 ? "sent" : "nobody";
+};
+
+export const handler = page({
+  name: "to-sign",
+  for: audiences.chairman,
+  run: inject(dependencies, showPendingSignatures),
+});

@@ -1,0 +1,127 @@
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { RadioGroup } from "../../platform/components/forms/choices.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { ErrorSummary } from "../../platform/components/forms/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { FormFields } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { reassignForm, SeatChoice } from "./reassign.rules.ts";
+import {
+  selectionValue,
+  type SelectedNomination,
+  canApplyBulkAction,
+  type BulkAction,
+  bulkActions,
+} from "./bulk-action.rules.ts";
+import { bulkActionMessages } from "./bulk-action.messages.ts";
+
+type Props = {
+  readonly chosen: readonly SelectedNomination[];
+
+  /** Seats that can take all the selected reviews; undefined until reassignment is chosen. */
+  readonly choices: readonly SeatChoice[] | undefined;
+  readonly formInput: { readonly act: BulkAction | undefined };
+  readonly form: StateOf<typeof reassignForm>;
+  readonly isActMissing?: boolean;
+};
+
+/** Renders the bulk action page: the selected nominations by holder, and the choice of action. */
+export const BulkActionPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { chosen, formInput, form, isActMissing = false } = props;
+  const messages = bulkActionMessages[language];
+  const errors = isActMissing ? [{ field: "act", message: messages.errors.act }] : form.errors;
+  const options = bulkActions.flatMap((act) => {
+    const count = chosen.filter((item) => canApplyBulkAction(act, item)).length;
+    return count === 0
+      ? []
+      : [
+          {
+            value: act,
+            label: messages.acts[act](count),
+            hint: messages.hints[act],
+            ...(act === "reassign" &&
+              props.choices && {
+                more:
+                  props.choices.length === 0 ? (
+                    <p>{messages.noSeat}</p>
+                  ) : (
+                    <FormFields form={form} />
+                  ),
+              }),
+          },
+        ];
+  });
+  const back = { href: routes.desk(), label: messages.back };
+  return (
+    <Layout title={messages.title(chosen.length)} width="board">
+      <ErrorSummary errors={errors} />
+      <PageHead title={messages.title(chosen.length)} lead={messages.lead} />
+      <HoldersTable {...props} />
+      {options.length === 0 ? (
+        <Notice kind="info" title={messages.idle}>
+          <a href={back.href}>{back.label}</a>
+        </Notice>
+      ) : (
+        <ConfirmStep
+          action={routes.deskBulkAction()}
+          submitLabel={messages.go}
+          values={{ n: chosen.map(selectionValue) }}
+          back={back}
+        >
+          <RadioGroup
+            name="act"
+            label={messages.act}
+            errors={errors}
+            value={formInput.act ?? options[0]?.value}
+            options={options}
+          />
+        </ConfirmStep>
+      )}
+    </Layout>
+  );
+};
+
+/**
+ * Renders the selected nominations grouped by holder, with the reminder each holder would receive.
+ */
+const HoldersTable = ({ chosen }: Props) => {
+  const { language } = usePageContext();
+  const messages = bulkActionMessages[language];
+  const byHolder = Map.groupBy(chosen, ({ holder }) =>
+    [holder.organisation, ...holder.people].join("\n"),
+  );
+  return (
+    <DataTable
+      caption={messages.caption}
+      columns={[
+        { key: "holder", title: messages.columns.holder },
+        { key: "nominees", title: messages.columns.nominees },
+        { key: "gets", title: messages.columns.gets },
+      ]}
+      rows={[...byHolder.values()].map((rows) => {
+        const people = rows[0]?.holder.people.join(", ") ?? "";
+        const remindable = rows.filter((row) => canApplyBulkAction("remind", row));
+        return {
+          holder: rows[0]?.holder.organisation ?? "",
+          nominees: (
+            <ul>
+              {rows.map(({ nomination: { id, nominee, award } }) => (
+                <li>
+                  <a href={routes.nomination(id)}>{labelNominee(nominee)}</a>
+                  <span class="facts">{getAward(award).name[language]}</span>
+                </li>
+              ))}
+            </ul>
+          ),
+          gets: messages.gets(remindable.length, people),
+        };
+      })}
+    />
+  );
+};

@@ -1,0 +1,75 @@
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { ButtonLink } from "../../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { FreezeFacts } from "../../../nominations/dossier/view/freeze-facts.page.tsx";
+import { activeFreeze } from "../../../nominations/eligibility/freeze.rules.ts";
+import type { freezeForm } from "./freeze-form.rules.ts";
+import { freezeFormMessages } from "./freeze.messages.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+
+type Props = {
+  readonly nomination: Nomination;
+  /** Name of the person who froze the nomination, if it is frozen. */
+  readonly markedBy: string;
+  readonly form: StateOf<typeof freezeForm>;
+  /** A submission that was not applied, because the nomination changed after the form was shown. */
+  readonly stale?: StateOf<typeof freezeForm>;
+};
+
+/**
+ * Renders the form that freezes a nomination or lifts its freeze. After a stale submission it also
+ * shows the current state.
+ */
+export const FreezeNominationPage = (props: Props) => {
+  const pageContext = usePageContext();
+  const { nomination, form, stale } = props;
+  const { language } = pageContext;
+  const messages = freezeFormMessages[language];
+  const nominationPath = routes.nomination(nomination.id);
+  const over = labelNominee(nomination.nominee);
+  if (nomination.state === "closed" || nomination.state === "draft") {
+    const { title, next } = messages.stale[nomination.state];
+    return (
+      <Layout title={title}>
+        <PageHead title={title} caption={over} lead={next} />
+        {stale && <UnsavedInput form={stale} />}
+        <ButtonLink href={nominationPath}>{messages.back}</ButtonLink>
+      </Layout>
+    );
+  }
+  const frozen = activeFreeze(nomination);
+  const act = frozen ? "lift" : "freeze";
+  const { title, lead } = messages.pages[act];
+  const staleNotice = messages.stale[frozen ? "frozen" : "free"];
+  return (
+    <Layout title={title}>
+      <FormProblems form={form} />
+      {stale && (
+        <Notice kind="warning" title={staleNotice.title}>
+          <p>{staleNotice.next}</p>
+        </Notice>
+      )}
+      {stale && <UnsavedInput form={stale} />}
+      <PageHead title={title} caption={over} lead={lead} />
+      {frozen && <FreezeFacts frozen={frozen} by={props.markedBy} />}
+      <ConfirmStep
+        action={pagePathname(pageContext)}
+        submitLabel={messages.pages[act].act}
+        values={{ act, shown: String(nomination.eventCount) }}
+        back={{ href: nominationPath, label: messages.back }}
+      >
+        <FormFields form={form} />
+        <p>{messages.secret}</p>
+        <p>{messages.pages[act].then}</p>
+      </ConfirmStep>
+    </Layout>
+  );
+};

@@ -1,0 +1,182 @@
+import { getStageRule } from "../../../../schemas/catalogue/stages.ts";
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { alignSignatureDeadline } from "../../../decisions/sign/align-signature-deadline.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type AuthorisedRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { InvalidInput } from "../../../platform/pure/errors.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import { loadReadableNomination } from "../../../nominations/dossier/find-nomination.ts";
+import { activeFreeze, isFrozen } from "../../../nominations/eligibility/freeze.rules.ts";
+import {
+  buildMailsForDesk,
+  buildMailsForHolders,
+  buildMailsForOfficers,
+} from "../../../nominations/dossier/recipients.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { FreezeNominationPage } from "./freeze-nomination.page.tsx";
+import {
+  frozenInDraftEmail,
+  frozenHolderEmail,
+  frozenOwnerEmail,
+  unfrozenHolderEmail,
+  unfrozenOwnerEmail,
+} from "./freeze.mails.ts";
+import { freezeForm, toFreezeAction } from "./freeze-form.rules.ts";
+import type { FreezeActionName } from "./freeze.rules.ts";
+import { saveFreezeAction } from "./mark-freeze.ts";
+import { sendDigestToHolders } from "../../../work/digest/send-digest.ts";
+import type { PageContext } from "../../../platform/pure/page-context.ts";
+
+type FreezePageProps = Omit<Parameters<typeof FreezeNominationPage>[0], "markedBy">;
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+  providers.taskSources,
+];
+
+/**
+ * Shows the freeze form on GET; freezes the nomination or lifts its freeze on POST. A duplicate
+ * submission has no further effect.
+ */
+export async function freezeNomination(
+  deps: DepsFrom<typeof dependencies>,
+  { pageContext, viewer, seat, method, params, form }: AuthorisedRequest,
+): Promise<Reply> {
+  const nomination = await loadReadableNomination(deps, viewer, params["id"]);
+  const isInProgress = nomination.state === "in-stage" || nomination.state === "returned";
+  const formFor = (act: FreezeActionName) =>
+    freezeForm(pageContext.language, act, toLocalDate(deps.clock.now()));
+  const propsOf = (current: Nomination) => ({
+    nomination: current,
+    form: formFor(activeFreeze(current) ? "lift" : "freeze").blank(),
+  });
+  if (method === "GET")
+    return showFreezePage(deps, pageContext, propsOf(nomination), isInProgress ? 200 : 409);
+
+  const act = parseAction(form);
+  const eventsShown = parseShownEventCount(form);
+  const parsed = formFor(act).parse(form);
+  if (!parsed.values) {
+    // If the freeze state has changed, report that instead of the validation errors.
+    const stale = (act === "lift") !== (nomination.frozen !== undefined);
+    return stale || !isInProgress
+      ? showFreezePage(deps, pageContext, { ...propsOf(nomination), stale: parsed }, 409)
+      : showFreezePage(deps, pageContext, { nomination, form: parsed }, 422);
+  }
+  const result = await saveFreezeAction(deps, {
+    nominationId: nomination.id,
+    seat,
+    shown: eventsShown,
+    action: toFreezeAction(parsed.values),
+    buildEmails: (updated, stage) =>
+      buildFreezeEmails(deps, act, updated, stage, String(eventsShown)),
+  });
+  if (result.outcome === "stale" || result.outcome === "not-under-way") {
+    return showFreezePage(deps, pageContext, { ...propsOf(result.nomination), stale: parsed }, 409);
+  }
+  if (act === "lift") await alignSignatureDeadline(deps, nomination.decisionId);
+  if (act === "lift" && result.stage?.kind === "review")
+    await sendDigestToHolders(deps, result.stage.holder);
+  return seeOther(noticeUrl(nomination, act));
+}
+
+const noticeUrl = ({ id }: Nomination, act: FreezeActionName): string =>
+  `${routes.nomination(id)}?said=${act === "freeze" ? "frozen" : "unfrozen"}`;
+
+const showFreezePage = async (
+  deps: Pick<Deps, "registry">,
+  pageContext: PageContext,
+  facts: FreezePageProps,
+  status: number,
+): Promise<Reply> => {
+  const { frozen } = facts.nomination;
+  const frozenBy = frozen && (await deps.registry.findPerson(frozen.by));
+  return htmlReply(
+    pageContext,
+    FreezeNominationPage,
+    { ...facts, markedBy: frozenBy?.name ?? frozen?.by ?? "" },
+    status,
+  );
+};
+
+const parseAction = (form: URLSearchParams): FreezeActionName => {
+  const [act, ...extra] = form.getAll("act");
+  if ((act !== "freeze" && act !== "lift") || extra.length > 0)
+    throw new InvalidInput('Form field "act" must be a single value, "freeze" or "lift"');
+  return act;
+};
+
+/** Parses the number of events that the nomination had when the form was shown. */
+const parseShownEventCount = (form: URLSearchParams): number => {
+  const [value = "", ...extra] = form.getAll("shown");
+  if (!/^\d{1,6}$/.test(value) || extra.length > 0)
+    throw new InvalidInput('Form field "shown" must be a single event count');
+  return Number(value);
+};
+
+/**
+ * Builds the emails about a freeze or its lifting. Officers and the holder are never told the
+ * reason. The desk is notified if the freeze blocks a draft decision. `occasion` makes the email
+ * ids unique per action.
+ */
+async function buildFreezeEmails(
+  deps: Pick<Deps, "clock" | "decisions" | "nominations" | "publicUrl" | "registry">,
+  act: FreezeActionName,
+  nomination: Nomination,
+  stage: StageRecord | undefined,
+  occasion: string,
+): Promise<Mail[]> {
+  const currentStage = stage ?? plannedStage(nomination);
+  // An unanswered objection keeps the nomination frozen after the desk's freeze is lifted.
+  if (!currentStage || (act === "lift" && isFrozen(nomination))) return [];
+  const toOwner = act === "freeze" ? frozenOwnerEmail : unfrozenOwnerEmail;
+  const toHolder = act === "freeze" ? frozenHolderEmail : unfrozenHolderEmail;
+  const { holder, decisionId } = nomination;
+  const decision =
+    act === "freeze" && decisionId !== undefined
+      ? await deps.decisions.find(decisionId)
+      : undefined;
+  const inDraft =
+    decision?.state === "waiting" &&
+    decision.awardees.some(({ nominationId }) => nominationId === nomination.id);
+  return [
+    ...(await buildMailsForOfficers(deps, nomination, (facts) =>
+      toOwner(facts, currentStage, occasion),
+    )),
+    ...(holder && holder.role !== "officer"
+      ? await buildMailsForHolders(deps, holder, nomination, (facts) =>
+          toHolder(facts, currentStage, occasion),
+        )
+      : []),
+    ...(inDraft
+      ? await buildMailsForDesk(deps, nomination, (facts) =>
+          frozenInDraftEmail(facts, decision.id, occasion),
+        )
+      : []),
+  ];
+}
+
+/** Returns the route's current stage, for when the workflow has not created its record yet. */
+const plannedStage = ({ route, current }: Nomination) => {
+  const stage = route[current]?.name;
+  return stage && { stage, kind: getStageRule(stage).kind };
+};
+
+export const handler = page({
+  name: "freeze-nomination",
+  for: audiences.desk,
+  run: inject(dependencies, freezeNomination),
+});

@@ -1,0 +1,185 @@
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { getStageTitles } from "../../../../schemas/rules/provincial.rules.ts";
+import type { MailBlock } from "../../../platform/mails/mail-body.ts";
+import {
+  formatDueDate,
+  nominationFactsBlock,
+  buildNominationMail,
+  paragraph,
+  withoutDueDate,
+  type NominationMailContext,
+} from "../../../nominations/dossier/nomination.mails.ts";
+
+type StageInfo = Pick<StageRecord, "stage" | "kind">;
+
+const nominationUrl = ({ nomination, publicUrl }: NominationMailContext) =>
+  `${publicUrl}${routes.nomination(nomination.id)}`;
+const nominationButton = (facts: NominationMailContext, label: string): MailBlock => ({
+  kind: "button",
+  label,
+  url: nominationUrl(facts),
+});
+
+/** Builds the email that notifies an officer that their nomination is frozen. */
+export const frozenOwnerEmail = (
+  facts: NominationMailContext,
+  { stage }: StageInfo,
+  occasion: string,
+): Mail =>
+  buildNominationMail(
+    facts,
+    "frozen",
+    occasion,
+    messages.frozen.subject(facts.nomination.nominee.name),
+    [
+      ...messages.frozen.owner.map(paragraph),
+      ...(facts.nomination.state === "returned" ? [paragraph(messages.frozen.ownerReturned)] : []),
+      nominationFactsBlock(withoutDueDate(facts), stage),
+      nominationButton(facts, messages.frozen.button),
+    ],
+  );
+
+/**
+ * Builds the email that notifies the holder that a nomination is frozen, and what they can still
+ * do.
+ */
+export const frozenHolderEmail = (
+  facts: NominationMailContext,
+  { stage, kind }: StageInfo,
+  occasion: string,
+): Mail =>
+  buildNominationMail(
+    facts,
+    "frozen",
+    occasion,
+    messages.frozen.subject(facts.nomination.nominee.name),
+    [
+      paragraph(messages.frozen.holder),
+      ...stageParagraph(messages.frozen.byStageKind, kind),
+      nominationFactsBlock(withoutDueDate(facts), stage),
+    ],
+  );
+
+/**
+ * Builds the email that notifies an officer that a freeze was lifted, and whether they need to act.
+ */
+export const unfrozenOwnerEmail = (
+  facts: NominationMailContext,
+  { stage }: StageInfo,
+  occasion: string,
+): Mail => {
+  const { nomination } = facts;
+  const due = formatDueDate(nomination);
+  return buildNominationMail(
+    facts,
+    "unfrozen",
+    occasion,
+    messages.unfrozen.subject(nomination.nominee.name),
+    [
+      paragraph(
+        nomination.state === "returned"
+          ? messages.unfrozen.ownerReturned(due)
+          : messages.unfrozen.owner(getStageTitles(stage, nomination).title.vi),
+      ),
+      nominationFactsBlock(facts),
+      nominationButton(facts, messages.unfrozen.button),
+    ],
+  );
+};
+
+/** Builds the email that notifies the holder that a freeze was lifted, with the new due date. */
+export const unfrozenHolderEmail = (
+  facts: NominationMailContext,
+  { stage, kind }: StageInfo,
+  occasion: string,
+): Mail =>
+  buildNominationMail(
+    facts,
+    "unfrozen",
+    occasion,
+    messages.unfrozen.subject(facts.nomination.nominee.name),
+    [
+      paragraph(messages.unfrozen.holder(formatDueDate(facts.nomination))),
+      ...stageParagraph(messages.unfrozen.byStageKind, kind),
+      nominationFactsBlock(facts, stage),
+    ],
+  );
+
+/**
+ * Builds the email that notifies the desk that an unsigned draft decision lists a frozen
+ * nomination.
+ */
+export const frozenInDraftEmail = (
+  facts: NominationMailContext,
+  decisionId: string,
+  occasion: string,
+): Mail =>
+  buildNominationMail(
+    facts,
+    "frozen",
+    `draft-${occasion}`,
+    messages.drafted.subject(facts.nomination.nominee.name),
+    [
+      paragraph(messages.drafted.body),
+      nominationFactsBlock(withoutDueDate(facts)),
+      paragraph(messages.drafted.next),
+      {
+        kind: "button",
+        label: messages.drafted.button,
+        url: `${facts.publicUrl}${routes.decision(decisionId)}`,
+      },
+    ],
+  );
+
+/**
+ * Returns the paragraph for this kind of stage. A revision has none, because the officers get their
+ * own email.
+ */
+const stageParagraph = (
+  textByKind: Readonly<Record<"review" | "vote" | "signature", string>>,
+  kind: StageInfo["kind"],
+): MailBlock[] => (kind === "revision" ? [] : [paragraph(textByKind[kind])]);
+
+const messages = {
+  frozen: {
+    subject: (nominee: string) => `Tạm dừng xét hồ sơ: ${nominee}`,
+    owner: [
+      "Hồ sơ dưới đây tạm dừng ở bước hiện tại, vì có một việc liên quan cần được làm rõ trước. Quy định yêu cầu như vậy với mọi đề nghị; đây không phải là kết luận về đơn vị hay cá nhân được đề nghị.",
+      "Hồ sơ và mọi kết quả đã có vẫn giữ nguyên. Ông/bà không cần làm gì; khi hồ sơ được xét tiếp, hệ thống gửi thư báo.",
+    ],
+    ownerReturned: "Hồ sơ đang chờ bổ sung vẫn sửa và nộp lại được; hạn nộp không bị tính quá.",
+    holder:
+      "Ban Tổ chức cán bộ tạm dừng xét hồ sơ dưới đây, đang ở chỗ ông/bà. Hồ sơ không bị tính quá hạn và hệ thống không nhắc trong thời gian này.",
+    byStageKind: {
+      review:
+        "Trong thời gian đó ông/bà chưa chọn được “Đồng ý”, nhưng vẫn chọn được “Trả lại” hoặc “Không đồng ý” trong danh sách chờ ý kiến.",
+      vote: "Hồ sơ không được đưa vào danh sách bỏ phiếu. Nếu đang có trong một phiên đang mở, việc bỏ phiếu kín vẫn tiếp tục và hồ sơ này được giữ lại cho phiên sau.",
+      signature:
+        "Dự thảo quyết định có tên đối tượng này chưa ký được; Ban Tổ chức cán bộ lập lại dự thảo.",
+    },
+    button: "Xem hồ sơ",
+  },
+  unfrozen: {
+    subject: (nominee: string) => `Hồ sơ được xét tiếp: ${nominee}`,
+    owner: (stage: string) =>
+      `Hồ sơ dưới đây được xét tiếp ở bước “${stage}”. Ông/bà không cần làm gì; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+    ownerReturned: (due: string) =>
+      `Hồ sơ dưới đây được xét tiếp và đang chờ đơn vị của ông/bà bổ sung, hạn nộp lại ${due}.`,
+    holder: (due: string) => `Hồ sơ dưới đây, đang ở chỗ ông/bà, được xét tiếp. Hạn mới: ${due}.`,
+    byStageKind: {
+      review:
+        "Hồ sơ có trong danh sách chờ ý kiến của ông/bà, mở bằng đường dẫn trong thư gần nhất.",
+      vote: "Hồ sơ chờ được đưa vào một phiên bỏ phiếu.",
+      signature: "Hồ sơ chờ được đưa vào một quyết định.",
+    },
+    button: "Xem hồ sơ",
+  },
+  drafted: {
+    subject: (nominee: string) => `Cần lập lại dự thảo quyết định: ${nominee} đang tạm dừng xét`,
+    body: "Hồ sơ dưới đây vừa được tạm dừng xét và đang có tên trong một dự thảo chờ ký. Dự thảo này không ký được khi hồ sơ còn tạm dừng.",
+    next: "Xin mở dự thảo, hủy, rồi lập lại cho các hồ sơ còn lại. Hồ sơ tạm dừng được lập quyết định riêng khi được xét tiếp.",
+    button: "Mở dự thảo",
+  },
+};

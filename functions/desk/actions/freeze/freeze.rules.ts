@@ -1,0 +1,114 @@
+import type { NewEvent, NominationEvent } from "../../../../schemas/nominations/event.ts";
+import type { Freeze, FreezeOutcome } from "../../../../schemas/nominations/freeze.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import type { PersonRole } from "../../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import { actorFromSeat } from "../../../platform/pure/permissions.ts";
+import { resumeAfterHold } from "../../../nominations/eligibility/freeze.rules.ts";
+
+/** Whether to freeze a nomination or lift its freeze. */
+export type FreezeActionName = "freeze" | "lift";
+
+/** A validated request to freeze a nomination or lift its freeze. */
+export type FreezeAction =
+  | { readonly act: "freeze"; readonly mark: Omit<Freeze, "at" | "by"> }
+  | { readonly act: "lift"; readonly outcome: FreezeOutcome; readonly note: string };
+
+/**
+ * How a nomination's freeze changed since the form was shown: not at all, by this same action, or
+ * by another.
+ */
+type FreezeChange = "nothing" | "the same" | "something else";
+
+/**
+ * Distinguishes a duplicate submission from a conflicting change to a nomination's freeze. `shown`
+ * is the nomination's event count when the form was shown.
+ */
+export const detectFreezeChange = (
+  events: readonly NominationEvent[],
+  shown: number,
+  action: FreezeAction,
+  personId: string,
+): FreezeChange => {
+  const laterEvents = events.filter(
+    ({ number, kind }) => number > shown && (kind === "frozen" || kind === "unfrozen"),
+  );
+  const [first, ...others] = laterEvents;
+  if (!first) return "nothing";
+  return others.length === 0 && isSameAction(first, action, personId)
+    ? "the same"
+    : "something else";
+};
+
+const isSameAction = (
+  { kind, facts, actor }: NominationEvent,
+  action: FreezeAction,
+  personId: string,
+): boolean => {
+  if (actor.kind !== "person" || actor.personId !== personId) return false;
+  if (action.act === "lift") {
+    const { outcome, note } = action;
+    return kind === "unfrozen" && facts["outcome"] === outcome && facts["note"] === note;
+  }
+  const { mark } = action;
+  return (
+    kind === "frozen" &&
+    facts["freeze"] === mark.kind &&
+    facts["paper"] === mark.paper &&
+    facts["note"] === mark.note
+  );
+};
+
+/** A nomination after a freeze action, with the event to record. */
+type FreezeUpdate = {
+  readonly after: Nomination;
+  readonly event: NewEvent;
+  /** The updated stage, if lifting the freeze extended its due date. */
+  readonly stage?: StageRecord;
+};
+
+/**
+ * Computes the result of freezing a nomination or lifting its freeze. Lifting ensures that the
+ * holder has enough time left.
+ */
+export const applyFreezeAction = (
+  nomination: Nomination,
+  stage: StageRecord | undefined,
+  action: FreezeAction,
+  { seat, at }: { readonly seat: PersonRole; readonly at: Instant },
+): FreezeUpdate => {
+  const event = { ...buildFreezeEvent(nomination, stage, action), at, actor: actorFromSeat(seat) };
+  if (action.act === "freeze") {
+    const frozen = { ...action.mark, at, by: seat.personId };
+    return { after: { ...nomination, frozen, updatedAt: at }, event };
+  }
+  const { frozen: _frozen, ...unfrozen } = nomination;
+  return { ...resumeAfterHold(unfrozen, stage, at), event };
+};
+
+/** Builds the audit event's kind and facts for a freeze action. */
+const buildFreezeEvent = (
+  { frozen }: Pick<Nomination, "frozen">,
+  stage: Pick<StageRecord, "stage"> | undefined,
+  action: FreezeAction,
+): Pick<NewEvent, "kind" | "facts"> => {
+  const stageFact: NewEvent["facts"] = stage ? { stage: stage.stage } : {};
+  if (action.act === "lift") {
+    const { outcome, note } = action;
+    const paper = frozen ? { paper: frozen.paper } : {};
+    return { kind: "unfrozen", facts: { ...stageFact, ...paper, outcome, note } };
+  }
+  const { kind, paper, number, date, note } = action.mark;
+  return {
+    kind: "frozen",
+    facts: {
+      ...stageFact,
+      freeze: kind,
+      paper,
+      note,
+      ...(number !== undefined && { paperNumber: number }),
+      ...(date !== undefined && { paperDate: date }),
+    },
+  };
+};

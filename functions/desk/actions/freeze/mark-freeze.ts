@@ -1,0 +1,81 @@
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Id } from "../../../../schemas/primitives.ts";
+import type { PersonRole } from "../../../../schemas/registry/registry.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import { findActiveDecision } from "../../../decisions/record/listed-nominations.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { detectFreezeChange, type FreezeAction, applyFreezeAction } from "./freeze.rules.ts";
+
+/**
+ * A freeze action and its actor. `shown` is the nomination's event count when the form was shown.
+ */
+type FreezeCommand = {
+  readonly nominationId: Id;
+  readonly seat: PersonRole;
+  readonly shown: number;
+  readonly action: FreezeAction;
+  /** Builds the notification emails for the updated nomination. */
+  readonly buildEmails: (nomination: Nomination, stage: StageRecord | undefined) => Promise<Mail[]>;
+};
+
+/**
+ * `repeated`: the same submission was already applied. `stale`: the freeze changed after the form
+ * was shown.
+ */
+type FreezeResult = {
+  readonly outcome: "done" | "repeated" | "stale" | "not-under-way";
+  readonly nomination: Nomination;
+  /** The nomination's current stage; undefined between stages. */
+  readonly stage: StageRecord | undefined;
+};
+
+/**
+ * Freezes a nomination or lifts its freeze, leaving stage and holder unchanged. Idempotent per form
+ * submission, and retried on a write conflict.
+ */
+export function saveFreezeAction(
+  deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">,
+  command: FreezeCommand,
+): Promise<FreezeResult> {
+  return retryOnConflict(() => attemptFreezeAction(deps, command));
+}
+
+const attemptFreezeAction = async (
+  deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">,
+  { nominationId, seat, shown, action, buildEmails }: FreezeCommand,
+): Promise<FreezeResult> => {
+  const { nominations, clock, mailer } = deps;
+  const nomination = await nominations.find(nominationId);
+  if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
+  const currentStage = await nominations.findStage(nominationId, nomination.visit);
+  const events = await nominations.listEvents(nominationId);
+  const change = detectFreezeChange(events, shown, action, seat.personId);
+  if (change === "the same") return { outcome: "repeated", nomination, stage: currentStage };
+  if (nomination.state === "closed" || nomination.state === "draft") {
+    return { outcome: "not-under-way", nomination, stage: currentStage };
+  }
+  const decision = await findActiveDecision(deps, nomination);
+  // Once its decision is numbered, it is too late to freeze a nomination.
+  if (action.act === "freeze" && decision?.number !== undefined) {
+    return { outcome: "not-under-way", nomination, stage: currentStage };
+  }
+  const matchesState = (action.act === "freeze") === (nomination.frozen === undefined);
+  if (change !== "nothing" || !matchesState)
+    return { outcome: "stale", nomination, stage: currentStage };
+  const next = applyFreezeAction(nomination, currentStage, action, { seat, at: clock.now() });
+  const mails = await buildEmails(next.after, next.stage ?? currentStage);
+  const saved = await nominations.save({
+    before: nomination,
+    after: next.after,
+    listedIn: decision,
+    events: [next.event],
+    ...(next.stage && { stage: next.stage }),
+    mails,
+  });
+  await mailer.sendQueued(...mails);
+  const stage = next.stage ? { ...next.stage, version: next.stage.version + 1 } : currentStage;
+  return { outcome: "done", nomination: saved, stage };
+};

@@ -1,0 +1,169 @@
+import * as providers from "../../adapters/providers.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type AuthorisedRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { reportFailure } from "../../platform/report-failure.ts";
+import { buildDeskRows } from "../board/desk-rows.ts";
+import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
+import { reconcileNomination } from "../sweep/reconcile-nomination.ts";
+import {
+  reassignForm,
+  type Reassignment,
+  type SeatChoice,
+  toReassignment,
+} from "./reassign.rules.ts";
+import { sendReminders } from "./remind.ts";
+import { BulkActionPage } from "./bulk-action.page.tsx";
+import {
+  type SelectedNomination,
+  selectionValue,
+  canApplyBulkAction,
+  maxBulkSelection,
+  commonSeatChoices,
+  type BulkAction,
+  parseBulkAction,
+} from "./bulk-action.rules.ts";
+import { findReminderRefusal } from "../../work/stalls/help.rules.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+  providers.taskSources,
+  providers.stalls,
+];
+
+type BulkActionDeps = DepsFrom<typeof dependencies>;
+
+/**
+ * Handles bulk actions on nominations selected on the board. GET previews them; POST applies one
+ * action to all. A duplicate submission has no further effect.
+ */
+export async function handleBulkAction(
+  deps: BulkActionDeps,
+  { pageContext, seat, method, query, form }: AuthorisedRequest,
+): Promise<Reply> {
+  const values = (method === "GET" ? query : form).getAll("n").slice(0, maxBulkSelection);
+  if (values.length === 0) return seeOther(`${routes.desk()}?said=none`);
+  const chosen = await loadSelection(deps, values);
+  if (chosen.length === 0) return seeOther(`${routes.desk()}?said=changed`);
+  const act = parseBulkAction(form.get("act"));
+  const choices = act === "reassign" ? await loadCommonSeats(deps, chosen) : undefined;
+  const parsed = reassignForm(pageContext.language, choices ?? []).parse(form);
+  const props = { chosen, choices, formInput: { act }, form: { ...parsed, errors: [] } };
+  if (method === "GET") return htmlReply(pageContext, BulkActionPage, props);
+  if (!act) return htmlReply(pageContext, BulkActionPage, { ...props, isActMissing: true }, 422);
+  // Eligible seats are loaded only once reassignment is chosen, so show the form again with them.
+  if (choices && !form.has("to")) return htmlReply(pageContext, BulkActionPage, props);
+  const reassignment = choices && toReassignment(parsed, choices);
+  if (choices && !reassignment)
+    return htmlReply(pageContext, BulkActionPage, { ...props, form: parsed }, 422);
+
+  // Skip nominations that changed after the page was shown, which makes a duplicate submission
+  // harmless.
+  const unchanged = chosen.filter((item) => values.includes(selectionValue(item)));
+  const eligible = unchanged.filter((item) => canApplyBulkAction(act, item));
+  const count =
+    act === "remind"
+      ? (
+          await sendReminders(
+            deps,
+            eligible.map(({ nomination }) => nomination),
+            seat,
+          )
+        ).count
+      : (
+          await mapInBatches(
+            eligible,
+            (item) => applyBulkAction(deps, item, { act, reassignment, by: seat }),
+            6,
+          )
+        ).filter(Boolean).length;
+  return seeOther(`${routes.desk()}?said=several&done=${count}&left=${values.length - count}`);
+}
+
+const loadSelection = async (
+  deps: BulkActionDeps,
+  values: readonly string[],
+): Promise<SelectedNomination[]> => {
+  const ids = [...new Set(values.map((value) => value.split(" ")[0] ?? ""))];
+  const found = (await deps.nominations.findMany(ids)).filter(({ state }) => state !== "closed");
+  const [rows, stages, recordedStalls] = await Promise.all([
+    buildDeskRows(deps, found, {}),
+    deps.nominations.findCurrentStages(found),
+    deps.stalls.findMany(ids),
+  ]);
+  return rows.map((row) => ({
+    ...row,
+    mayRemind: findReminderRefusal(row.wait, undefined, deps.clock.now()) === undefined,
+    stage: stages.find(({ nominationId }) => nominationId === row.nomination.id),
+    stall: recordedStalls.find(({ nominationId }) => nominationId === row.nomination.id),
+  }));
+};
+
+const loadCommonSeats = async (
+  deps: BulkActionDeps,
+  chosen: readonly SelectedNomination[],
+): Promise<readonly SeatChoice[]> =>
+  commonSeatChoices(
+    await mapInBatches(
+      chosen.filter((item) => canApplyBulkAction("reassign", item)),
+      async ({ nomination, stage }) =>
+        stage ? loadReassignmentChoices(deps, nomination, stage.stage) : [],
+    ),
+  );
+
+type BulkActionInput = {
+  readonly act: Exclude<BulkAction, "remind">;
+  readonly reassignment: Reassignment | undefined;
+  readonly by: PersonRole;
+};
+
+/**
+ * Applies the action to one nomination and returns whether it succeeded. A nomination that changed
+ * concurrently is skipped.
+ */
+const applyBulkAction = async (
+  deps: BulkActionDeps,
+  { nomination, stage }: SelectedNomination,
+  { act, reassignment, by }: BulkActionInput,
+): Promise<boolean> => {
+  try {
+    if (act === "run") {
+      await reconcileNomination(deps, { nomination, stage, hasFailed: true });
+      await deps.stalls.saveMany([{ nominationId: nomination.id, stall: undefined }]);
+      return true;
+    }
+    if (!stage || !reassignment) return false;
+    await reassignReview(deps, nomination, stage, reassignment, by);
+    return true;
+  } catch (error) {
+    if (error instanceof StaleWrite) return false;
+    if (act !== "run") throw error;
+    // A workflow that still cannot be recovered stays on the board.
+    reportFailure(error, {
+      metric: "ResumeFailures",
+      operation: "Restart workflow",
+      recordId: nomination.id,
+    });
+    return false;
+  }
+};
+
+export const handler = page({
+  name: "handle-bulk-action",
+  for: audiences.desk,
+  run: inject(dependencies, handleBulkAction),
+});

@@ -1,0 +1,77 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import * as providers from "../../adapters/providers.ts";
+import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
+import { serveForm } from "../../platform/forms/serve-form.ts";
+import { inject } from "../../platform/inject.ts";
+import { page, type AuthorisedRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { deskReturnUrl } from "../board/desk.rules.ts";
+import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
+import { ReassignPage } from "./reassign.page.tsx";
+import { reassignMessages } from "./reassign.messages.ts";
+import { reassignForm, toReassignment } from "./reassign.rules.ts";
+import { seatKey } from "../../../schemas/work/obligation.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/stages/desk-actions.rules.ts";
+
+/**
+ * Shows the reassignment form on GET and reassigns the review on POST. A duplicate submission has
+ * no further effect.
+ */
+export async function reassignStage(
+  deps: Parameters<typeof reassignReview>[0],
+  request: AuthorisedRequest,
+): Promise<Reply> {
+  const { pageContext, seat, method, params, form } = request;
+  const nomination = await deps.nominations.find(params["id"] ?? "");
+  if (!nomination) throw new NotFound("The nomination named in the URL was not found");
+  const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
+  const isCurrent = method === "GET" || form.get("form") === nominationFormId(nomination);
+  const { language } = pageContext;
+  if (!isCurrent) {
+    const href = deskReturnUrl(routes.desk(), "changed");
+    const isRepeated = nomination.holder && seatKey(nomination.holder) === form.get("to");
+    if (isRepeated || !form.get("reason")) return seeOther(href);
+    const unsaved = reassignForm(language, []).parse(form);
+    const { back: label, changed: lead } = reassignMessages[language];
+    const back = { href: routes.desk(), label };
+    return htmlReply(pageContext, UnsavedInputPage, { form: unsaved, lead, back }, 409);
+  }
+  if (!stage || stage.answer || !canReassignStage(nomination))
+    throw new IllegalMove(`Nomination ${nomination.id} has no open review to reassign`);
+
+  const choices = await loadReassignmentChoices(deps, nomination, stage.stage);
+  const holderOrganisation = await deps.registry.findOrganisation(stage.holder.organisationId);
+  const props = { nomination, holder: holderOrganisation?.name ?? "" };
+  return serveForm(request, {
+    form: reassignForm(language, choices),
+    render: (state) => ReassignPage({ ...props, form: state }),
+    save: async (values) => {
+      const reassignment = toReassignment({ values }, choices);
+      if (!reassignment) return { errors: {} };
+      await reassignReview(deps, nomination, stage, reassignment, seat);
+      return deskReturnUrl(routes.desk(), "reassigned");
+    },
+  });
+}
+
+export const handler = page({
+  name: "reassign-stage",
+  for: audiences.desk,
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(
+    [
+      providers.clock,
+      providers.decisions,
+      providers.mailer,
+      providers.mailRecords,
+      providers.nominations,
+      providers.publicUrl,
+      providers.registry,
+      providers.sessions,
+      providers.taskSources,
+    ],
+    reassignStage,
+  ),
+});

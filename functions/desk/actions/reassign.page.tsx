@@ -1,0 +1,43 @@
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { reassignForm } from "./reassign.rules.ts";
+import { reassignMessages } from "./reassign.messages.ts";
+import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+
+type Props = {
+  readonly nomination: Nomination;
+  readonly holder: string;
+  readonly form: StateOf<typeof reassignForm>;
+};
+
+/** Renders the form that reassigns a review to another seat. */
+export const ReassignPage = ({ nomination, holder, form }: Props) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = reassignMessages[language];
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <PageHead
+        title={messages.title}
+        lead={messages.lead(labelNominee(nomination.nominee), holder)}
+      />
+      <ConfirmStep
+        action={pagePathname(pageContext)}
+        submitLabel={messages.act}
+        values={{ form: nominationFormId(nomination) }}
+        back={{ href: routes.desk(), label: messages.back }}
+      >
+        <FormFields form={form} />
+        <p>{messages.then}</p>
+      </ConfirmStep>
+    </Layout>
+  );
+};

@@ -1,0 +1,71 @@
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { resumeWorkflow } from "../../nominations/stages/answer-stage.ts";
+import type { Deps } from "../../ports/deps.ts";
+
+/**
+ * The action taken to reconcile a nomination with its workflow. `sound` means that none was needed.
+ */
+export type ReconcileOutcome = "resumed" | "started" | "restarted" | "sound";
+
+/** A nomination, its current stage, and whether its workflow is known to have failed. */
+export type NominationWorkflowState = {
+  readonly nomination: Nomination;
+  readonly stage: StageRecord | undefined;
+  readonly hasFailed: boolean;
+};
+
+/** Time within which a healthy workflow takes its next step. */
+const idleThresholdSeconds = 600;
+
+/**
+ * Returns whether the workflow is late in opening the stage, processing an answer or recording a
+ * missed deadline. Other workflows are assumed to be running, which saves a status call.
+ */
+const isIdle = (
+  { nomination, stage }: Pick<NominationWorkflowState, "nomination" | "stage">,
+  now: Instant,
+): boolean => {
+  if (stage && !stage.answer && stage.escalations > 0) return false;
+  const expectedAt = !stage ? nomination.since : stage.answer ? stage.answeredAt : stage.due;
+  return (expectedAt ?? "") <= addSeconds(now, -idleThresholdSeconds);
+};
+
+/**
+ * Reconciles a nomination with its workflow: delivers a saved answer, starts a missing execution,
+ * or restarts an ended one from the current stage. Never answers a stage itself. Throws if it
+ * cannot recover the workflow.
+ */
+export async function reconcileNomination(
+  { clock, nominations, executions }: Pick<Deps, "clock" | "executions" | "nominations">,
+  state: NominationWorkflowState,
+): Promise<ReconcileOutcome> {
+  const { nomination, stage, hasFailed } = state;
+  const resumeResult = stage && (await resumeWorkflow({ executions }, stage));
+  const needsCheck = hasFailed || isIdle(state, clock.now());
+  const executionStatus = needsCheck
+    ? await executions.getStatus("nomination", nomination)
+    : "running";
+  switch (executionStatus) {
+    case "running":
+      if (resumeResult === "unheard")
+        throw new Error(
+          `The workflow of nomination ${nomination.id} could not be resumed with the saved answer`,
+        );
+      return resumeResult === "resumed" ? "resumed" : "sound";
+    case "absent":
+      await executions.startNomination(nomination);
+      return "started";
+    case "ended": {
+      const next = { ...nomination, runs: (nomination.runs ?? 1) + 1 };
+      // Save the run count first: if the start fails, the next sweep finds the execution absent
+      // and starts it.
+      await executions.startNomination(
+        await nominations.save({ before: nomination, after: next, events: [] }),
+      );
+      return "restarted";
+    }
+  }
+}

@@ -1,0 +1,215 @@
+import type { Id, Instant } from "../../../schemas/primitives.ts";
+import {
+  receiptGraceSeconds,
+  type SilentVote,
+  WatchOperationInput,
+  WatchOperationOutput,
+} from "../../../schemas/runtime/operation.ts";
+import { addSeconds, secondsBetween } from "../../../schemas/values/dates.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { log } from "../../platform/logger.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { recordMetric, reportFailure } from "../../platform/report-failure.ts";
+import { step } from "../../platform/step.ts";
+import { listOutages, mergeOutages } from "../../votes/session/manage/downtime.rules.ts";
+import { extendForDowntime } from "../../votes/session/manage/extend-for-downtime.ts";
+import { findSilence, isTimeToWarn, silenceOf } from "../../votes/turnout/silence.rules.ts";
+import { warnOfSilence } from "../../votes/turnout/warn-of-silence.ts";
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.executions,
+  providers.lastCheck,
+  providers.mailer,
+  providers.mailRecords,
+  providers.operation,
+  providers.probeVotingKeys,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
+type WatchDeps = DepsFrom<typeof dependencies>;
+
+/** How long the desk's page names a vote that closed without a ballot. */
+const closedNoticeSeconds = 7 * 86_400;
+
+/** Half of the function's timeout, so that a backlog of receipts cannot stop its checks. */
+const receiptBudgetSeconds = 30;
+
+/** Allows for the clocks of two concurrent checks. */
+const maxSkewSeconds = 60;
+
+/**
+ * Looks for failures that raise no error: time in which voting was impossible, votes that nobody
+ * answers, and emails that stay unsent. Also sends receipts that were left behind, and declares a
+ * restored copy live. Idempotent.
+ */
+export async function watchOperation(
+  deps: WatchDeps,
+  input: WatchOperationInput,
+): Promise<WatchOperationOutput> {
+  const open = (await deps.sessions.listUnfinished()).filter(({ state }) => state === "open");
+  const isVotingPossible = await probeVoting(deps, open[0]);
+  const { isHeld, silentVotes: known } = await recordCheck(deps, input, isVotingPossible);
+  // While an outage lasts, only the count extends a vote. Voters get one email when it is over.
+  const extended = isVotingPossible ? await mapInBatches(open, ({ id }) => extend(deps, id)) : [];
+  const silentVotes = await findSilentVotes(deps, open, known);
+  if (open.length + known.length > 0)
+    await deps.operation.update((status) => ({ ...status, silentVotes }));
+  const yesterday = addSeconds(deps.clock.now(), -86_400);
+  const result = {
+    sending: isHeld ? "held" : "live",
+    isVotingPossible,
+    extendedVotes: extended.filter(Boolean).length,
+    silentVotes: silentVotes.filter((vote) =>
+      vote.closed ? vote.since > yesterday : silenceOf(vote) === "open",
+    ).length,
+    oldestUnsentMailSeconds: await measureOldestUnsentMail(deps),
+  } as const;
+  recordMetric("OldestUnsentMailAge", result.oldestUnsentMailSeconds);
+  recordMetric("SilentVotes", result.silentVotes);
+  recordMetric("VotingOutages", isVotingPossible ? result.extendedVotes : 1);
+  recordMetric("SendingHeld", Number(isHeld));
+  if (result.oldestUnsentMailSeconds >= receiptGraceSeconds) await sendQueuedReceipts(deps);
+  return result;
+}
+
+/** Returns whether the services that a ballot needs respond. Without an open vote none is asked. */
+const probeVoting = async (
+  { ballotBoxes, probeVotingKeys }: WatchDeps,
+  vote: { readonly id: Id; readonly round: number } | undefined,
+): Promise<boolean> => {
+  try {
+    if (vote) await Promise.all([ballotBoxes.find(vote.id, vote.round), probeVotingKeys()]);
+    return true;
+  } catch (error) {
+    log("error", "Voting is impossible", { metric: "VotingOutages" }, error);
+    return false;
+  }
+};
+
+/** Records the check. A work table that lacks the previous check was restored, so it is held. */
+const recordCheck = async (
+  { clock, lastCheck, operation }: WatchDeps,
+  { sending, outages: reported }: WatchOperationInput,
+  isVotingPossible: boolean,
+) => {
+  // The embedded host restores both tables together and reports that itself.
+  const previous = reported ? undefined : await lastCheck.load().catch(reportLastCheckFailure);
+  const recorded = await operation.update((status) => {
+    const now = clock.now();
+    const checkedAt = isVotingPossible ? now : status.checkedAt;
+    const wasHeld = status.isHeld || isRolledBack(status.checkedAt, previous);
+    return {
+      ...status,
+      isHeld: sending === undefined ? wasHeld : sending === "held",
+      liveSince: sending === "live" && wasHeld ? now : status.liveSince,
+      checkedAt: reported ? undefined : checkedAt,
+      outages: reported ? mergeOutages([...status.outages, ...reported]) : listOutages(status, now),
+    };
+  });
+  if (recorded.checkedAt !== undefined)
+    await lastCheck.save(recorded.checkedAt).catch(reportLastCheckFailure);
+  return recorded;
+};
+
+const isRolledBack = (stored: Instant | undefined, previous: Instant | undefined): boolean =>
+  stored !== undefined && previous !== undefined && addSeconds(stored, maxSkewSeconds) < previous;
+
+/** The check continues, because it must record an outage of the ballot table. */
+const reportLastCheckFailure = (error: unknown): undefined => {
+  reportFailure(error, { metric: "FollowUpFailures", operation: "Check for a restored table" });
+};
+
+/** Extends a vote for downtime, and wakes its workflow so that it tells the voters. */
+const extend = async (deps: WatchDeps, id: Id): Promise<boolean> => {
+  try {
+    if ((await deps.operation.load()).outages.length === 0) return false;
+    const session = await deps.sessions.find(id);
+    const extended = session && (await extendForDowntime(deps, session));
+    if (!extended) return false;
+    log("warn", "Vote extended for downtime", { recordId: id, metric: "VotingOutages" });
+    if (extended.taskToken !== undefined) {
+      const secondsToAnswer = secondsBetween(deps.clock.now(), extended.closesAt);
+      await deps.executions.resume(extended.taskToken, { outcome: "extended", secondsToAnswer });
+    }
+    return true;
+  } catch (error) {
+    // The count makes up for it at the closing time.
+    reportFailure(error, { metric: "FollowUpFailures", operation: "Extend vote", recordId: id });
+    return false;
+  }
+};
+
+/** Checks the open votes and those that were silent before, and warns of each silence once. */
+const findSilentVotes = async (
+  deps: WatchDeps,
+  open: readonly { readonly id: Id }[],
+  known: readonly SilentVote[],
+): Promise<SilentVote[]> => {
+  const now = deps.clock.now();
+  const check = async (id: Id, before: SilentVote | undefined): Promise<SilentVote[]> => {
+    if (before?.closed) return addSeconds(before.since, closedNoticeSeconds) > now ? [before] : [];
+    // The lists are most of a session's size, and this runs every few minutes for each open vote.
+    const head = await deps.sessions.findUncounted(id);
+    if (head?.state === "open" && !isTimeToWarn(head, now)) return [];
+    const session = await deps.sessions.find(id);
+    const box = session && (await deps.ballotBoxes.find(id, session.round));
+    const silence = session && findSilence(session, box, now);
+    if (!silence) return [];
+    const atRiskUntil = silence === "at-risk" ? session.closesAt : undefined;
+    if (before && silenceOf(before) === silence && before.atRiskUntil === atRiskUntil)
+      return [before];
+    const chair = await warnOfSilence(deps, session, silence);
+    const vote = {
+      sessionId: id,
+      title: session.title,
+      ...(session.allianceId !== undefined && { allianceId: session.allianceId }),
+      since: now,
+      closed: silence === "closed",
+      chair,
+    };
+    if (atRiskUntil !== undefined) return [{ ...vote, atRiskUntil }];
+    log("warn", "Almost nobody has voted", { recordId: id, metric: "SilentVotes" });
+    return [vote];
+  };
+  const ids = new Set([...known.map(({ sessionId }) => sessionId), ...open.map(({ id }) => id)]);
+  const checked = await mapInBatches([...ids], (id) => {
+    const before = known.find(({ sessionId }) => sessionId === id);
+    return check(id, before).catch((error: unknown) => {
+      reportFailure(error, { metric: "FollowUpFailures", operation: "Check vote", recordId: id });
+      return before ? [before] : [];
+    });
+  });
+  return checked.flat();
+};
+
+/** A voter expects the receipt within minutes. Other emails wait for the sweep, which rechecks them. */
+const sendQueuedReceipts = async ({ clock, mailer }: WatchDeps): Promise<void> => {
+  try {
+    const queuedBefore = addSeconds(clock.now(), -receiptGraceSeconds);
+    const deadline = addSeconds(clock.now(), receiptBudgetSeconds);
+    await mailer.retryPending((mail) => Promise.resolve(mail), {
+      only: { kind: "ballot-receipt", queuedBefore },
+      isOutOfTime: () => clock.now() >= deadline,
+    });
+  } catch (error) {
+    reportFailure(error, { metric: "MailFailures", operation: "Send queued receipts" });
+  }
+};
+
+const measureOldestUnsentMail = async ({ clock, mailRecords }: WatchDeps): Promise<number> => {
+  const dueAt = await mailRecords.findOldestUnsentTime();
+  const ageMs = dueAt === undefined ? 0 : Date.parse(clock.now()) - Date.parse(dueAt);
+  return Math.max(0, Math.floor(ageMs / 1000));
+};
+
+export const handler = step({
+  name: "watch-operation",
+  input: WatchOperationInput,
+  output: WatchOperationOutput,
+  run: inject(dependencies, watchOperation),
+});

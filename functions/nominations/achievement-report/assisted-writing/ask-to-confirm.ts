@@ -1,0 +1,91 @@
+import { linkTokenPlaceholder, type Mail } from "../../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Person } from "../../../../schemas/registry/registry.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { findOwnerSeat } from "../../../platform/pure/permissions.ts";
+import { mayBeSamePerson } from "../../../platform/pure/people/same-person.ts";
+import { seeOther, type Reply } from "../../../platform/reply.ts";
+import { isEditable } from "../../dossier/editing.rules.ts";
+import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";
+import { buildMailsForOfficers } from "../../dossier/recipients.ts";
+import { handleFactConfirmation } from "./check-facts.ts";
+import { factsAskedMail } from "./confirm.mails.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.hasher,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
+type ConfirmationDeps = DepsFrom<typeof dependencies>;
+
+/**
+ * Handles confirmation of a dossier written on a cooperative's behalf. The writer's POST emails
+ * each officer a confirmation link; a signed-in officer gets the confirmation page itself.
+ */
+export async function askToConfirm(
+  deps: ConfirmationDeps,
+  request: SignedInRequest,
+): Promise<Reply> {
+  const { viewer, params, method } = request;
+  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params["id"]);
+  if (!nomination.writing)
+    throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
+  const nominationUrl = routes.nomination(nomination.id);
+  if (findOwnerSeat(viewer, nomination)) {
+    const { person } = viewer;
+    return handleFactConfirmation(deps, request, nomination, {
+      person,
+      seat,
+      filesUrl: routes.nominationFiles(nomination.id),
+    });
+  }
+  if (method === "GET" || !isEditable(nomination)) return seeOther(nominationUrl);
+  const mails = await buildConfirmationMails(deps, nomination, viewer.person);
+  await deps.mailer.send(...mails);
+  return seeOther(`${nominationUrl}?said=${mails.length > 0 ? "asked" : "nobody"}`);
+}
+
+const linkLifetimeSeconds = 60 * 86_400;
+
+/**
+ * Builds an email with a personal link for each officer. The writer is left out, under any account.
+ */
+const buildConfirmationMails = async (
+  deps: ConfirmationDeps,
+  nomination: Nomination,
+  writer: Person,
+): Promise<readonly Mail[]> => {
+  const seat = { role: "officer", organisationId: nomination.ownerId } as const;
+  const link = `${deps.publicUrl}${routes.factsLink(linkTokenPlaceholder)}`;
+  const expires = addSeconds(deps.clock.now(), linkLifetimeSeconds);
+  const mails = await buildMailsForOfficers(deps, nomination, (facts) => ({
+    ...factsAskedMail(facts, { writer: writer.name, link }),
+    link: {
+      purpose: "facts",
+      subjectId: nomination.id,
+      occasion: nomination.version,
+      ...seat,
+      personId: facts.to.id,
+      email: facts.to.email,
+      expires,
+    },
+  }));
+  return mails.filter(({ to }) => !mayBeSamePerson(to, writer));
+};
+
+export const handler = page({
+  name: "ask-to-confirm",
+  for: audiences.dossierReaders,
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(dependencies, askToConfirm),
+});

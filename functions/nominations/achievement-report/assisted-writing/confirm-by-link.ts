@@ -1,0 +1,51 @@
+import * as providers from "../../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type PageRequest } from "../../../platform/page.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import type { Reply } from "../../../platform/reply.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import { resolveLink } from "../../../auth/resolve-link.ts";
+import { handleFactConfirmation } from "./check-facts.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.hasher,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
+/**
+ * Lets an officer read (GET) and confirm (POST), through an emailed link, a dossier written on the
+ * cooperative's behalf.
+ */
+export async function confirmByLink(
+  deps: DepsFrom<typeof dependencies>,
+  request: Pick<PageRequest, "pageContext" | "method" | "form" | "query"> & {
+    readonly token: string;
+  },
+): Promise<Reply> {
+  const resolved = await resolveLink(deps, request.token, "facts");
+  if (resolved.outcome === "dead") return showDeadLink(deps, request.pageContext, resolved.why);
+  const { link } = resolved;
+  const [nomination, person] = await Promise.all([
+    deps.nominations.find(link.subjectId),
+    deps.registry.findPerson(link.personId),
+  ]);
+  if (!nomination?.writing || !person)
+    throw new NotFound(
+      `Nomination ${link.subjectId}, its writer or person ${link.personId} was not found`,
+    );
+  if (nomination.state === "closed") return showDeadLink(deps, request.pageContext, "superseded");
+  const filesUrl = `${pagePathname(request.pageContext)}/files`;
+  return handleFactConfirmation(deps, request, nomination, { person, seat: link, filesUrl });
+}
+
+export const handler = page({
+  name: "confirm-by-link",
+  for: "link",
+  run: inject(dependencies, confirmByLink),
+});

@@ -1,0 +1,132 @@
+import { getAward, shortAwardName } from "../../../../schemas/catalogue/awards.ts";
+import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { FactName } from "../../../../schemas/nominations/assisted-writing.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { TypedTexts } from "../../../platform/components/forms/kept-input.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { StateTag } from "../../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import type { ConfirmableFact } from "../writing.rules.ts";
+import { writingMessages } from "../writing.messages.ts";
+import { confirmMessages } from "./confirm.messages.ts";
+import { DossierFileList } from "../../dossier/view/dossier-parts.page.tsx";
+import { Form, FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+
+type Props = {
+  readonly nomination: Nomination;
+  readonly unit: string;
+  readonly writer: string;
+  readonly facts: readonly ConfirmableFact[];
+  readonly files: readonly AcceptedFile[];
+  /** Base URL of the dossier's files. */
+  readonly filesUrl: string;
+  readonly form: FormState;
+  /** The notice to show at the top. */
+  readonly notice?: "all" | "told" | "part" | "changed" | "sealed" | undefined;
+};
+
+/**
+ * Renders each fact of a dossier written on a cooperative's behalf, for its officer to confirm or
+ * dispute.
+ */
+export const ConfirmFactsPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { nomination, unit, writer, facts, form, notice } = props;
+  const messages = confirmMessages[language];
+  const canAnswer = notice !== "sealed" && facts.some(({ state }) => state !== "confirmed");
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <StatusNotice {...props} />
+      <PageHead
+        title={messages.title}
+        caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
+        {...(canAnswer && { lead: messages.lead(writer, unit) })}
+      />
+      <Form form={form}>
+        {facts.map((fact) => (
+          <section aria-labelledby={`about-${fact.name}`}>
+            <h2 id={`about-${fact.name}`}>{writingMessages[language].facts[fact.name]}</h2>
+            <FactValue {...props} name={fact.name} />
+            {notice !== "sealed" && <FactChoice {...props} fact={fact} />}
+          </section>
+        ))}
+        {canAnswer && <Button>{messages.send}</Button>}
+      </Form>
+    </Layout>
+  );
+};
+
+const StatusNotice = ({ notice, writer }: Props) => {
+  const { language, postedForm } = usePageContext();
+  const messages = confirmMessages[language];
+  switch (notice) {
+    case undefined:
+      return null;
+    case "all":
+    case "told":
+      return (
+        <Notice kind="done" title={messages[`${notice}Title`]}>
+          <p>{messages[notice](writer)}</p>
+        </Notice>
+      );
+    case "part":
+    case "sealed":
+    case "changed":
+      return (
+        <Notice kind={notice === "changed" ? "warning" : "info"} title={messages[`${notice}Title`]}>
+          <p>{messages[notice]}</p>
+          {notice === "sealed" && <TypedTexts form={postedForm} />}
+        </Notice>
+      );
+  }
+};
+
+const FactValue = ({ nomination, files, filesUrl, name }: Props & { readonly name: FactName }) => {
+  const { language } = usePageContext();
+  const { nominee, award } = nomination;
+  const messages = confirmMessages[language];
+  if (name === "papers") {
+    return files.length === 0 ? (
+      <p>{messages.none}</p>
+    ) : (
+      <DossierFileList files={files} at={filesUrl} />
+    );
+  }
+  if (name === "nominee") {
+    const who = [nominee.name, nominee.position].filter(Boolean).join(", ");
+    return (
+      <p>
+        {who} – {getAward(award).name[language]}
+      </p>
+    );
+  }
+  const text = nomination[name];
+  return <p class="as-typed">{text === "" ? messages.none : text}</p>;
+};
+
+type FactChoiceProps = Props & {
+  readonly fact: ConfirmableFact;
+};
+
+const FactChoice = ({ fact, form }: FactChoiceProps) => {
+  const { language } = usePageContext();
+  const messages = confirmMessages[language];
+  const { name, state, digest, wrong } = fact;
+  if (state === "confirmed") return <StateTag shape="tick" text={messages.confirmed} />;
+  return (
+    <>
+      {state === "wrong" && <StateTag shape="back" text={messages.said(wrong ?? "")} />}
+      <input type="hidden" name={`${name}-seen`} value={digest} />
+      <FormField
+        form={form}
+        name={name}
+        more={{ wrong: <FormField form={form} name={`${name}-wrong`} /> }}
+      />
+    </>
+  );
+};

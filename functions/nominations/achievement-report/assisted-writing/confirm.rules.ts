@@ -1,0 +1,80 @@
+import type { Language } from "../../../../schemas/primitives.ts";
+import {
+  FactName,
+  type CheckedFact,
+  type AssistedWriting,
+} from "../../../../schemas/nominations/assisted-writing.ts";
+import type { ConfirmableFact } from "../writing.rules.ts";
+import { field } from "../../../platform/forms/field.rules.ts";
+import { defineForm } from "../../../platform/forms/form.rules.ts";
+import type { FieldDefinition } from "../../../platform/forms/field-types.rules.ts";
+import { confirmMessages } from "./confirm.messages.ts";
+import { writingMessages } from "../writing.messages.ts";
+
+/** An officer's answer on one fact. `seen` is the hash of the fact as it was displayed. */
+export type FactAnswer = {
+  readonly name: FactName;
+  readonly choice: "right" | "wrong";
+  readonly wrong: string;
+  readonly seen: string;
+};
+
+/** The form on which an officer confirms or disputes facts. Each may be left for later. */
+export const factsForm = (language: Language) => {
+  const messages = confirmMessages[language];
+  const options = [
+    { value: "right", label: messages.right },
+    { value: "wrong", label: messages.wrong },
+  ];
+  const what = field.line({
+    label: messages.what,
+    hint: messages.whatHint,
+    error: messages.errors.wrong,
+    maxChars: 300,
+  });
+  const fields = FactName.options.flatMap(
+    (name): [string, FieldDefinition<string | undefined>][] => {
+      const label = messages.choose(writingMessages[language].facts[name]);
+      const choice = field.choice({ label, options });
+      return [
+        // Not labelled as optional: every fact needs an answer before the dossier is submitted.
+        [name, { ...field.optional(choice), control: choice.control }],
+        [`${name}-wrong`, field.onlyIf(name, "wrong", what)],
+      ];
+    },
+  );
+  return defineForm(language, Object.fromEntries(fields));
+};
+
+export const toFactAnswers = (
+  values: Readonly<Record<string, string | undefined>>,
+  form: URLSearchParams,
+): readonly FactAnswer[] =>
+  FactName.options.flatMap((name) => {
+    const choice = values[name];
+    if (choice !== "right" && choice !== "wrong") return [];
+    return [
+      { name, choice, wrong: values[`${name}-wrong`] ?? "", seen: form.get(`${name}-seen`) ?? "" },
+    ];
+  });
+
+/**
+ * Returns the answers to store: those that refer to a fact's current content and differ from the
+ * stored answer.
+ */
+export const selectNewFactAnswers = (
+  answers: readonly FactAnswer[],
+  facts: readonly ConfirmableFact[],
+  by: Pick<CheckedFact, "personId" | "at">,
+): AssistedWriting["checked"] =>
+  Object.fromEntries(
+    answers.flatMap(({ name, choice, wrong, seen }) => {
+      const fact = facts.find((candidate) => candidate.name === name);
+      const dispute = choice === "wrong" ? wrong : undefined;
+      const isUnchanged = fact?.state !== "open" && fact?.wrong === dispute;
+      if (!fact || fact.digest !== seen || isUnchanged) return [];
+      return [
+        [name, { ...by, digest: fact.digest, ...(dispute !== undefined && { wrong: dispute }) }],
+      ];
+    }),
+  );

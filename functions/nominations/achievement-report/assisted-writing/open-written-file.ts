@@ -1,0 +1,40 @@
+import * as providers from "../../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type PageRequest } from "../../../platform/page.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import type { Reply } from "../../../platform/reply.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import { resolveLink } from "../../../auth/resolve-link.ts";
+import { fileReply } from "../../../platform/http/file-reply.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.files,
+  providers.links,
+  providers.nominations,
+  providers.registry,
+];
+
+/** Redirects to a file of the dossier that an officer was asked to confirm. */
+async function openWrittenFile(
+  deps: DepsFrom<typeof dependencies>,
+  {
+    token,
+    params,
+    pageContext,
+  }: Pick<PageRequest, "params" | "pageContext"> & { readonly token: string },
+): Promise<Reply> {
+  const resolved = await resolveLink(deps, token, "facts");
+  if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+  const dossierFiles = await deps.nominations.listFiles(resolved.link.subjectId);
+  const file = dossierFiles.find(({ id }) => id === params["file"]);
+  if (file?.state !== "accepted")
+    throw new NotFound(`The requested file was not found in nomination ${resolved.link.subjectId}`);
+  return fileReply(file, await deps.files.createViewUrl(file));
+}
+
+export const handler = page({
+  name: "open-written-file",
+  for: "link",
+  run: inject(dependencies, openWrittenFile),
+});

@@ -1,0 +1,229 @@
+import type { DocumentConfirmation } from "../../../../schemas/files/dossier.ts";
+import {
+  type GeneratedSlot,
+  generatedSlots,
+} from "../../../../schemas/catalogue/documents/slots.ts";
+import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { pendingHeadName } from "../../dossier/checklist.rules.ts";
+import { missingAnswerPath, type MissingAnswer } from "../report.rules.ts";
+import { LetterText } from "./letter-text.page.tsx";
+import type { unitHeadForm } from "./unit-head.rules.ts";
+import { reportMessages } from "../../letters/report.messages.ts";
+import { Form, FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+
+type Props = {
+  readonly nomination: Nomination;
+  readonly canConfirm: boolean;
+  readonly missing: readonly MissingAnswer[];
+  /** The unit has not scored itself yet. */
+  readonly unscored: boolean;
+  readonly documents: Readonly<Record<GeneratedSlot, LetterDocument>>;
+  /** Hash of the displayed text. */
+  readonly seen: string;
+  readonly open: readonly GeneratedSlot[];
+  readonly confirmed: DocumentConfirmation | undefined;
+  readonly reopened: boolean;
+  /** The email to the head bounced. */
+  readonly bounced: boolean;
+  readonly changed: boolean;
+  readonly form: StateOf<typeof unitHeadForm>;
+};
+
+/**
+ * Renders the generated report and letter, and asks who is the head of the unit that confirms them.
+ */
+export const AskHeadPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { nomination, missing, unscored, open, form } = props;
+  const messages = reportMessages[language];
+  const nominationUrl = routes.nomination(nomination.id);
+  const [unanswered] = missing;
+  const needsScores = open.length > 0 && !unanswered && unscored;
+  const needsConfirmation = open.length > 0 && !unanswered && !unscored;
+  const isAwaitingHead =
+    pendingHeadName(nomination) !== undefined && !props.bounced && form.errors.length === 0;
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <ConfirmationStatus {...props} />
+      <PageHead
+        title={messages.title}
+        caption={labelNominee(nomination.nominee)}
+        {...(needsConfirmation && !isAwaitingHead && { lead: messages.ready })}
+      />
+      {needsScores && (
+        <>
+          <Notice kind="info" title={messages.scoreTitle}>
+            <p>{messages.score}</p>
+          </Notice>
+          <div class="acts">
+            <ButtonLink href={routes.nominationScores(nomination.id)}>
+              {messages.toScore}
+            </ButtonLink>
+            <a href={nominationUrl}>{messages.back}</a>
+          </div>
+        </>
+      )}
+      {needsConfirmation && !isAwaitingHead && <HeadForm {...props} />}
+      {needsConfirmation && isAwaitingHead && (
+        <>
+          <div class="acts">
+            <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
+          </div>
+          <details>
+            <summary>{messages.askAgain}</summary>
+            <HeadForm {...props} />
+          </details>
+        </>
+      )}
+      {open.length === 0 && (
+        <div class="acts">
+          <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
+        </div>
+      )}
+      {open.length > 0 && unanswered && (
+        <div class="acts">
+          <ButtonLink href={missingAnswerPath(nomination.id, unanswered)}>
+            {messages.fill}
+          </ButtonLink>
+          <a href={nominationUrl}>{messages.back}</a>
+        </div>
+      )}
+      {missing.length === 0 && (
+        <section aria-label={messages.title}>
+          {generatedSlots.map((slot) => (
+            <details>
+              <summary>{messages.read[slot]}</summary>
+              <LetterText paper={props.documents[slot]} />
+            </details>
+          ))}
+          <p>
+            <a href={routes.nominationDetails(nomination.id)}>{messages.change}</a>
+          </p>
+        </section>
+      )}
+      {needsConfirmation && (
+        <details>
+          <summary>{messages.own}</summary>
+          <p>{messages.ownLead}</p>
+          <ul>
+            {generatedSlots.map((slot) => (
+              <li>
+                <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>
+                  {messages.download[slot]}
+                </a>
+              </li>
+            ))}
+            <li>
+              <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>
+                {messages.upload}
+              </a>
+            </li>
+          </ul>
+        </details>
+      )}
+    </Layout>
+  );
+};
+
+const ConfirmationStatus = (props: Props) => {
+  const { language } = usePageContext();
+  const { nomination, missing, open, confirmed, reopened, changed } = props;
+  const messages = reportMessages[language];
+  const { head } = nomination;
+  const headName = pendingHeadName(nomination);
+  if (open.length === 0) {
+    return (
+      <Notice kind="done" title={messages.doneTitle}>
+        {confirmed && (
+          <p>
+            {messages.confirmedBy(confirmed.by, formatDateTime(confirmed.at, language))}{" "}
+            {messages.reopens}
+          </p>
+        )}
+      </Notice>
+    );
+  }
+  return (
+    <>
+      {changed && (
+        <Notice kind="warning" title={messages.link.changedTitle}>
+          <p>{messages.link.changed}</p>
+        </Notice>
+      )}
+      {head?.returned !== undefined && (
+        <Notice kind="warning" title={messages.link.sendBack.forOfficer(head.name)}>
+          <p class="as-typed">“{head.returned}”</p>
+          <p>
+            <a href={routes.nominationDetails(nomination.id)}>{messages.change}</a>
+          </p>
+        </Notice>
+      )}
+      {reopened && headName === undefined && (
+        <Notice kind="warning" title={messages.reopenedTitle}>
+          <p>{messages.reopened}</p>
+        </Notice>
+      )}
+      {missing.length > 0 && (
+        <Notice kind="info" title={messages.missingTitle}>
+          <ul>
+            {missing.map(({ part, key, label }) => (
+              <li>
+                <a href={`${routes.nominationDetails(nomination.id)}?part=${part}#${key}`}>
+                  {label[language]}
+                </a>
+              </li>
+            ))}
+          </ul>
+          <p>{messages.missing}</p>
+        </Notice>
+      )}
+      {missing.length === 0 &&
+        head &&
+        headName !== undefined &&
+        (props.bounced ? (
+          <Notice kind="warning" title={messages.bouncedTitle(head.email)}>
+            <p>{messages.bounced}</p>
+          </Notice>
+        ) : (
+          <Notice kind="info" title={messages.askedTitle(headName)}>
+            <p>{messages.asked(head.email)}</p>
+          </Notice>
+        ))}
+    </>
+  );
+};
+
+const HeadForm = ({ nomination, canConfirm, form, seen }: Props) => {
+  const { language } = usePageContext();
+  const otherHead = (
+    <>
+      <FormField form={form} name="headName" />
+      <FormField form={form} name="headEmail" />
+    </>
+  );
+  return (
+    <Form form={form} action={routes.nominationReport(nomination.id)} class="confirm">
+      <input type="hidden" name="seen" value={seen} />
+      <input type="hidden" name="shown" value={String(nomination.version)} />
+      {canConfirm ? (
+        <FormField form={form} name="who" more={{ other: otherHead }} />
+      ) : (
+        <>
+          <input type="hidden" name="who" value="other" />
+          {otherHead}
+        </>
+      )}
+      <Button>{reportMessages[language].act}</Button>
+    </Form>
+  );
+};

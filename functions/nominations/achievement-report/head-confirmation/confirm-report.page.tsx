@@ -1,0 +1,120 @@
+import {
+  type GeneratedSlot,
+  generatedSlots,
+} from "../../../../schemas/catalogue/documents/slots.ts";
+import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { Form, FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import type { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
+import { LetterText } from "./letter-text.page.tsx";
+import { reportMessages } from "../../letters/report.messages.ts";
+import { Fold } from "../../../platform/components/fold.tsx";
+import { SummaryList } from "../../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+
+type Props = {
+  readonly unit: string;
+  /** Name of the person who prepared the documents. */
+  readonly preparedBy: string;
+  readonly documents: Readonly<Record<GeneratedSlot, LetterDocument>>;
+  /** Hash of the displayed text. */
+  readonly seen: string;
+  readonly status: "done" | "open" | "sealed" | "unfinished";
+  readonly changed: boolean;
+  readonly merit: string | undefined;
+  /** The rows of the report's table: label, last year, this year, change. */
+  readonly figures: readonly (readonly string[])[];
+  /** The reason, if the head has sent this report back. */
+  readonly returned: string | undefined;
+  readonly returnForm: StateOf<typeof returnReportForm>;
+  readonly form: StateOf<typeof confirmReportForm>;
+};
+
+const toFigureRow = ([label = "", before = "", now = ""]: readonly string[]) => ({
+  label,
+  value: (
+    <>
+      <strong>{now}</strong>{" "}
+      {/\d/.test(before) && <span class="facts">{reportMessages.vi.link.lastYear(before)}</span>}
+    </>
+  ),
+});
+
+/** Shows the head of a unit the figures, with the full text one tap away. */
+export const ConfirmReportPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { unit, preparedBy, documents, seen, status, changed, form, returnForm } = props;
+  const messages = reportMessages[language].link;
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <FormProblems form={returnForm} />
+      {status === "open" && props.returned !== undefined && (
+        <Notice kind="done" title={messages.sendBack.done(preparedBy)}>
+          <p class="as-typed">“{props.returned}”</p>
+        </Notice>
+      )}
+      {status === "done" && (
+        <Notice kind="done" title={messages.doneTitle}>
+          <p>{messages.done(preparedBy)}</p>
+        </Notice>
+      )}
+      {status === "sealed" && (
+        <Notice kind="info" title={messages.sealedTitle}>
+          <p>{messages.sealed}</p>
+        </Notice>
+      )}
+      {status === "unfinished" && (
+        <Notice kind="info" title={messages.unfinishedTitle}>
+          <p>{messages.unfinished(preparedBy)}</p>
+        </Notice>
+      )}
+      {changed && (
+        <Notice kind="warning" title={messages.changedTitle}>
+          <p>{messages.changed}</p>
+        </Notice>
+      )}
+      <PageHead
+        title={status === "open" ? messages.title : unit}
+        {...(status === "open" && { lead: messages.lead(preparedBy, unit) })}
+      />
+      <div class="card">
+        {props.merit !== undefined && (
+          <p class="merit" lang="vi">
+            {props.merit}
+          </p>
+        )}
+        <div lang="vi">
+          <SummaryList rows={props.figures.map(toFigureRow)} />
+        </div>
+        {generatedSlots.map((slot) => (
+          <Fold title={reportMessages[language].read[slot]}>
+            <LetterText paper={documents[slot]} />
+          </Fold>
+        ))}
+      </div>
+      {status === "open" && (
+        <>
+          <Form form={form} class="confirm">
+            <input type="hidden" name="seen" value={seen} />
+            <FormFields form={form} />
+            <Button kind="agree">{messages.act}</Button>
+          </Form>
+          <Fold title={messages.sendBack.title} open={returnForm.errors.length > 0}>
+            <Form form={returnForm}>
+              <input type="hidden" name="answer" value="return" />
+              <p>{messages.sendBack.consequence(preparedBy)}</p>
+              <FormFields form={returnForm} />
+              <p>
+                <Button kind="secondary">{messages.sendBack.act}</Button>
+              </p>
+            </Form>
+          </Fold>
+        </>
+      )}
+    </Layout>
+  );
+};

@@ -1,0 +1,16 @@
+import type { Language } from "../../../../schemas/primitives.ts";
+import { field } from "../../../platform/forms/field.rules.ts";
+import { defineForm } from "../../../platform/forms/form.rules.ts";
+import { reportMessages } from "../../letters/report.messages.ts";
+
+/** The form with which the head of a unit confirms its report and letter. */
+export const confirmReportForm = (language: Language) =>
+  defineForm(language, { consent: field.consent({ label: reportMessages[language].link.choice }) });
+
+/** A form of its own, because programs confirm by posting no choice at all. */
+export const returnReportForm = (language: Language) => {
+  const { reason, error } = reportMessages[language].link.sendBack;
+  return defineForm(language, {
+    reason: field.prose({ label: reason, error, minChars: 5, maxChars: 1000, rows: 3 }),
+  });
+};

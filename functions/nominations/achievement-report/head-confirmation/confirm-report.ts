@@ -1,0 +1,154 @@
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { inject } from "../../../platform/inject.ts";
+import { page, type PageRequest } from "../../../platform/page.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import { isEditable } from "../../dossier/editing.rules.ts";
+import { resolveLink } from "../../../auth/resolve-link.ts";
+import { buildMailsForOfficers } from "../../dossier/recipients.ts";
+import { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
+import { ConfirmReportPage } from "./confirm-report.page.tsx";
+import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
+import {
+  figureRows,
+  findMissingReportFields,
+  emptyGeneratedSlots,
+  buildSubmissionDocuments,
+  hashReportContent,
+} from "../../letters/report-documents.rules.ts";
+import { reportConfirmedMail, reportReturnedMail } from "./report.mails.ts";
+import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
+import { changeDraft } from "../../dossier/change-draft.ts";
+
+/**
+ * Lets the head of a unit read (GET) and confirm or send back (POST) the report and letter through an emailed
+ * link.
+ */
+export async function confirmReport(
+  deps: ConfirmationDeps,
+  {
+    pageContext,
+    method,
+    form,
+    token,
+  }: Pick<PageRequest, "pageContext" | "method" | "form"> & {
+    readonly token: string;
+  },
+): Promise<Reply> {
+  const resolved = await resolveLink(deps, token, "report");
+  if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+  const { link } = resolved;
+  const nomination = await deps.nominations.find(link.subjectId);
+  if (!nomination?.head)
+    throw new NotFound(`Nomination ${link.subjectId} was not found or names no head of unit`);
+  if (nomination.state === "closed" || nomination.head.email !== link.email) {
+    return showDeadLink(deps, pageContext, "superseded");
+  }
+  if (method === "GET") return showReport(deps, pageContext, nomination);
+  if (form.get("answer") === "return") {
+    const posted = returnReportForm(pageContext.language).parse(form);
+    if (!posted.values) return showReport(deps, pageContext, nomination, undefined, posted);
+    await returnReport(deps, nomination, posted.values.reason);
+    return seeOther(pagePathname(pageContext));
+  }
+  const facts = await loadDocumentInput(deps, nomination);
+  if (isEditable(nomination) && findMissingReportFields(facts).length === 0) {
+    const posted = confirmReportForm(pageContext.language).parse(form);
+    if (!posted.values) return showReport(deps, pageContext, nomination, posted);
+    const { name: by, email } = nomination.head;
+    const result = await storeConfirmedDocuments(deps, nomination, {
+      seen: form.get("seen") ?? "",
+      actor: { kind: "body", name: by },
+      confirmed: { by, email, at: deps.clock.now() },
+    });
+    if (result.outcome === "changed")
+      return showReport(deps, pageContext, result.nomination, "changed");
+    if (result.outcome === "kept") await notifyOfficers(deps, result.nomination, by);
+  }
+  return seeOther(pagePathname(pageContext));
+}
+
+/** Records the head's reason and tells the officers. Documents already confirmed stay confirmed. */
+async function returnReport(deps: ConfirmationDeps, { id }: Nomination, reason: string) {
+  const at = deps.clock.now();
+  const { nomination } = await changeDraft(deps, id, async (current) => {
+    const { head } = current;
+    if (!head || head.returned === reason) return undefined;
+    if (emptyGeneratedSlots(await deps.nominations.listFiles(id)).length === 0) return undefined;
+    const actor = { kind: "body", name: head.name } as const;
+    return {
+      after: { ...current, head: { ...head, answered: true, returned: reason }, updatedAt: at },
+      events: [{ kind: "report-returned", at, actor, facts: { reason } }],
+    };
+  });
+  if (nomination.head?.returned !== reason) return;
+  const by = nomination.head.name;
+  const occasion = deps.hasher(hashReportContent(nomination, deps.hasher) + reason).slice(0, 16);
+  const mails = await buildMailsForOfficers(deps, nomination, (facts) =>
+    reportReturnedMail(facts, { by, reason, occasion }),
+  );
+  await deps.mailer.send(...mails);
+}
+
+/** The email's id includes the text's hash, so confirming the same text twice sends one email. */
+const notifyOfficers = async (
+  deps: ConfirmationDeps,
+  nomination: Nomination,
+  by: string,
+): Promise<void> => {
+  const occasion = hashReportContent(nomination, deps.hasher).slice(0, 16);
+  const mails = await buildMailsForOfficers(deps, nomination, (facts) =>
+    reportConfirmedMail(facts, { by, occasion }),
+  );
+  await deps.mailer.send(...mails);
+};
+
+const showReport = async (
+  deps: ConfirmationDeps,
+  pageContext: PageRequest["pageContext"],
+  nomination: Nomination,
+  refusal?: "changed" | StateOf<typeof confirmReportForm>,
+  returnForm = returnReportForm(pageContext.language).blank(),
+): Promise<Reply> => {
+  const [facts, dossierFiles] = await Promise.all([
+    loadDocumentInput(deps, nomination),
+    deps.nominations.listFiles(nomination.id),
+  ]);
+  const status = !isEditable(nomination)
+    ? "sealed"
+    : emptyGeneratedSlots(dossierFiles).length === 0
+      ? "done"
+      : findMissingReportFields(facts).length > 0
+        ? "unfinished"
+        : "open";
+  const changed = refusal === "changed";
+  const unticked = typeof refusal === "object" && status === "open";
+  return htmlReply(
+    pageContext,
+    ConfirmReportPage,
+    {
+      status,
+      changed,
+      documents: buildSubmissionDocuments(facts),
+      form: unticked ? refusal : confirmReportForm(pageContext.language).blank(),
+      returnForm,
+      returned: nomination.head?.returned,
+      merit: nomination.merit,
+      figures: figureRows(facts),
+      unit: facts.owner.name,
+      preparedBy: nomination.head?.askedBy ?? "",
+      seen: hashReportContent(nomination, deps.hasher),
+    },
+    changed ? 409 : unticked || returnForm.errors.length > 0 ? 422 : 200,
+  );
+};
+
+export const handler = page({
+  name: "confirm-report",
+  for: "link",
+  run: inject(confirmationProviders, confirmReport),
+});

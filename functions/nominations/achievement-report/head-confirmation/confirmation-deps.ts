@@ -1,0 +1,20 @@
+import * as providers from "../../../adapters/providers.ts";
+import type { DepsFrom } from "../../../platform/inject.ts";
+
+/** The providers of both ways to confirm a report: signed in, and through the emailed link. */
+export const confirmationProviders = [
+  providers.clock,
+  providers.hasher,
+  providers.drawLetter,
+  providers.files,
+  providers.inspector,
+  providers.links,
+  providers.mailer,
+  providers.mode,
+  providers.nominations,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+];
+
+export type ConfirmationDeps = DepsFrom<typeof confirmationProviders>;

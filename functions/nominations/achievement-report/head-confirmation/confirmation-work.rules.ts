@@ -1,0 +1,26 @@
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { deadlineFacts } from "../../../../schemas/rules/deadline.rules.ts";
+import type { Obligation } from "../../../../schemas/work/obligation.ts";
+import type { DossierRecord } from "../../../../schemas/work/work-records.ts";
+import { aboutNomination, findEditingDue } from "../../dossier/dossier-work.rules.ts";
+import { isFrozen } from "../../eligibility/freeze.rules.ts";
+
+export function confirmationWork(dossier: DossierRecord, now: Instant): Obligation<"report">[] {
+  const { nomination, events = [] } = dossier;
+  const { head } = nomination;
+  const due = findEditingDue(dossier, now);
+  if (!head || head.answered || due === undefined) return [];
+  const since = events.findLast(({ kind }) => kind === "report-asked")?.at ?? nomination.since;
+  return [
+    {
+      ...aboutNomination(nomination),
+      kind: "report",
+      responsible: [{ email: head.email }],
+      since,
+      deadline: deadlineFacts({ party: "head", since, due }, now),
+      blockedBy: isFrozen(nomination) ? "hold" : undefined,
+      digest: "never",
+      needsEmail: true,
+    },
+  ];
+}

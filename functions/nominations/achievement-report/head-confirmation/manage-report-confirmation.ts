@@ -1,0 +1,216 @@
+import { generatedSlots } from "../../../../schemas/catalogue/documents/slots.ts";
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { PersonRole } from "../../../../schemas/registry/registry.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { actorFromSeat, findOwnerSeat } from "../../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { changeDraft } from "../../dossier/change-draft.ts";
+import { isEditable } from "../../dossier/editing.rules.ts";
+import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";
+import { loadScoringScale } from "../../scores/scoring-scale.ts";
+import { sumScoreColumn } from "../../scores/scores.rules.ts";
+import { AskHeadPage } from "./ask-head.page.tsx";
+import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
+import { printUnsignedDocument } from "./print-unsigned-document.ts";
+import { unitHeadForm } from "./unit-head.rules.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
+import {
+  hasHeadMailBounced,
+  confirmedDocuments,
+  needsReconfirmation,
+  findMissingReportFields,
+  emptyGeneratedSlots,
+  buildSubmissionDocuments,
+  hashReportContent,
+} from "../../letters/report-documents.rules.ts";
+import { reportAskedMail } from "./report.mails.ts";
+import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+
+/**
+ * Shows the generated report and letter (GET). On POST, either the officer confirms them as head of
+ * the unit, or the head is emailed a link to confirm.
+ */
+export async function manageReportConfirmation(
+  deps: ConfirmationDeps,
+  request: SignedInRequest,
+): Promise<Reply> {
+  const { viewer, params, method, form, query } = request;
+  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params["id"]);
+  const nominationUrl = routes.nomination(nomination.id);
+  if (!isEditable(nomination)) return seeOther(`${nominationUrl}?said=sealed`);
+  const toPrint = generatedSlots.find((slot) => slot === query.get("print"));
+  if (toPrint) return printUnsignedDocument(deps, nomination, toPrint);
+  const canConfirm = findOwnerSeat(viewer, nomination) !== undefined;
+  if (method === "GET") return showDocuments(deps, request, nomination, { canConfirm });
+
+  const facts = await loadDocumentInput(deps, nomination);
+  const posted = unitHeadForm(request.pageContext.language, viewer.person, facts.owner).parse(form);
+  const missing = findMissingReportFields(facts);
+  const isIncomplete = missing.length > 0 || (await isUnscored(deps, nomination));
+  if (!posted.values || isIncomplete || (posted.values.who === "me" && !canConfirm)) {
+    return showDocuments(deps, request, nomination, { canConfirm, posted });
+  }
+  const { headName, headEmail } = posted.values;
+  if (headName !== undefined && headEmail !== undefined) {
+    const head = { name: headName, email: headEmail, askedBy: viewer.person.name };
+    await requestHeadConfirmation(deps, nomination, seat, {
+      head,
+      shownVersion: parseShownVersion(form),
+    });
+    return seeOther(`${nominationUrl}?said=headAsked`);
+  }
+  const { name: by, email } = viewer.person;
+  const result = await storeConfirmedDocuments(deps, nomination, {
+    seen: form.get("seen") ?? "",
+    actor: actorFromSeat(seat),
+    confirmed: { by, email, at: deps.clock.now() },
+  });
+  return result.outcome === "changed"
+    ? showDocuments(deps, request, result.nomination, { canConfirm, posted, changed: true })
+    : seeOther(`${nominationUrl}?said=${result.outcome === "kept" ? "confirmed" : "sealed"}`);
+}
+
+/** Checks whether the unit still has to score itself on its cluster's scale. */
+const isUnscored = async (deps: Pick<Deps, "registry">, nomination: Nomination): Promise<boolean> =>
+  sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self") === undefined &&
+  (await loadScoringScale(deps, nomination)) !== undefined;
+
+const parseShownVersion = (form: URLSearchParams): number =>
+  Number(/^\d{1,9}$/u.exec(form.get("shown") ?? "")?.[0] ?? 0);
+
+const linkLifetimeSeconds = 60 * 86_400;
+
+type Head = NonNullable<Nomination["head"]>;
+
+/**
+ * Stores the head to ask, voids the link of any previous head, and emails a new link. Submitting
+ * the same form twice sends one request.
+ */
+const requestHeadConfirmation = async (
+  deps: ConfirmationDeps,
+  { id, head: previousHead }: Nomination,
+  seat: PersonRole,
+  { head, shownVersion }: { readonly head: Head; readonly shownVersion: number },
+): Promise<void> => {
+  const at = deps.clock.now();
+  const { name, email } = head;
+  const changed = await changeDraft(deps, id, (current) =>
+    Promise.resolve(
+      current.version !== shownVersion && current.head?.email.toLowerCase() === email
+        ? undefined
+        : {
+            after: { ...current, head, updatedAt: at },
+            events: [
+              { kind: "report-asked", at, actor: actorFromSeat(seat), facts: { head: name } },
+            ],
+          },
+    ),
+  );
+  if (changed.outcome === "sealed") return;
+  if (previousHead && previousHead.email !== changed.nomination.head?.email) {
+    await deps.links.revoke(id, "superseded", { purpose: "report" });
+  }
+  await deps.mailer.send(await buildHeadMail(deps, changed.nomination, head, shownVersion));
+};
+
+const buildHeadMail = async (
+  deps: ConfirmationDeps,
+  nomination: Nomination,
+  head: Head,
+  shownVersion: number,
+): Promise<Mail> => {
+  const { season, owner } = await loadDocumentInput(deps, nomination);
+  const { name, email, askedBy: by } = head;
+  const confirmedAt = (await deps.nominations.listFiles(nomination.id))
+    .flatMap((file) =>
+      file.state === "accepted" && file.confirmed?.email === email ? [file.confirmed.at] : [],
+    )
+    .toSorted()
+    .at(-1);
+  const personId = `head-${deps.hasher(email.toLowerCase()).slice(0, 16)}`;
+  const mail = reportAskedMail(
+    {
+      nomination,
+      publicUrl: deps.publicUrl,
+      to: { id: personId, name, email },
+      season: { name: season.name },
+    },
+    { by, unit: owner.name, occasion: String(shownVersion), confirmedAt },
+  );
+  return {
+    ...mail,
+    link: {
+      purpose: "report",
+      subjectId: nomination.id,
+      occasion: nomination.version,
+      role: "officer",
+      organisationId: nomination.ownerId,
+      personId,
+      email,
+      expires: addSeconds(deps.clock.now(), linkLifetimeSeconds),
+    },
+  };
+};
+
+type FormState = {
+  /** False for a person writing on another unit's behalf, who must ask its head. */
+  readonly canConfirm: boolean;
+  readonly posted?: StateOf<typeof unitHeadForm>;
+  readonly changed?: boolean;
+};
+
+const showDocuments = async (
+  deps: ConfirmationDeps,
+  { pageContext, viewer }: SignedInRequest,
+  nomination: Nomination,
+  { canConfirm, posted, changed = false }: FormState,
+): Promise<Reply> => {
+  const [facts, unscored, dossierFiles, events, { items }] = await Promise.all([
+    loadDocumentInput(deps, nomination),
+    isUnscored(deps, nomination),
+    deps.nominations.listFiles(nomination.id),
+    deps.nominations.listEvents(nomination.id),
+    deps.nominations.listByOwner(nomination.ownerId),
+  ]);
+  const lastHead = nomination.head ?? items.find(({ head }) => head)?.head;
+  return htmlReply(
+    pageContext,
+    AskHeadPage,
+    {
+      nomination,
+      canConfirm,
+      changed,
+      missing: findMissingReportFields(facts),
+      unscored,
+      documents: buildSubmissionDocuments(facts),
+      seen: hashReportContent(nomination, deps.hasher),
+      open: emptyGeneratedSlots(dossierFiles),
+      confirmed: confirmedDocuments(dossierFiles)[0]?.confirmed,
+      reopened: needsReconfirmation(dossierFiles),
+      bounced: hasHeadMailBounced(events),
+      form:
+        posted ??
+        unitHeadForm(pageContext.language, viewer.person, facts.owner).blank({
+          who: lastHead && "other",
+          headName: lastHead?.name,
+          headEmail: lastHead?.email,
+        }),
+    },
+    changed ? 409 : posted && posted.errors.length > 0 ? 422 : 200,
+  );
+};
+
+export const handler = page({
+  name: "manage-report-confirmation",
+  for: audiences.dossierReaders,
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  run: inject(confirmationProviders, manageReportConfirmation),
+});

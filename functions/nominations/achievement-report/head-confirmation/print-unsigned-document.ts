@@ -1,0 +1,27 @@
+import type { GeneratedSlot } from "../../../../schemas/catalogue/documents/slots.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { toFileSlug } from "../../../platform/pure/files/file-name.ts";
+import { pdfReply, seeOther, type Reply } from "../../../platform/reply.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
+import {
+  findMissingReportFields,
+  buildSubmissionDocuments,
+} from "../../letters/report-documents.rules.ts";
+
+/**
+ * Returns the report or the letter as a PDF to sign by hand, with blanks for the number and date.
+ */
+export async function printUnsignedDocument(
+  deps: Pick<Deps, "clock" | "drawLetter" | "nominations" | "registry">,
+  nomination: Nomination,
+  slot: GeneratedSlot,
+): Promise<Reply> {
+  const facts = await loadDocumentInput(deps, nomination);
+  if (findMissingReportFields(facts).length > 0)
+    return seeOther(routes.nominationReport(nomination.id));
+  const letter = buildSubmissionDocuments(facts)[slot];
+  const name = toFileSlug(`${letter.kind} ${nomination.nominee.name}`);
+  return pdfReply(await deps.drawLetter(letter), `${name}.pdf`);
+}

@@ -1,0 +1,91 @@
+import { linkTokenPlaceholder, type Mail } from "../../../../schemas/messaging/mail.ts";
+import {
+  awardName,
+  nominationFactsBlock,
+  buildNominationMail,
+  type NominationMailContext,
+  nominationPageButton,
+  paragraph,
+} from "../../dossier/nomination.mails.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+
+type HeadRequest = {
+  readonly by: string;
+  readonly unit: string;
+  readonly occasion: string;
+  /** When this head confirmed an earlier version. */
+  readonly confirmedAt: Instant | undefined;
+};
+
+/**
+ * Builds the email that asks a unit's head to confirm its report and letter. `occasion`
+ * distinguishes repeated requests. After an edit, it says that the earlier confirmation has lapsed.
+ */
+export const reportAskedMail = (
+  facts: NominationMailContext,
+  { by, unit, occasion, confirmedAt }: HeadRequest,
+): Mail =>
+  buildNominationMail(
+    facts,
+    "report-asked",
+    occasion,
+    `${confirmedAt === undefined ? "Xin xác nhận" : "Nội dung đã sửa, xin xác nhận lại"} báo cáo thành tích của ${unit}: ${awardName(facts.nomination)}`,
+    [
+      paragraph(
+        confirmedAt !== undefined
+          ? `Ông/bà đã xác nhận báo cáo thành tích và tờ trình của ${unit} lúc ${formatDateTime(confirmedAt, "vi")}. Sau đó nội dung được sửa, nên lần xác nhận ấy không còn hiệu lực. ${by} xin ông/bà đọc bản mới, rồi xác nhận lại nếu nội dung đúng.`
+          : `${by} đã soạn báo cáo thành tích và tờ trình đề nghị khen thưởng của ${unit}, và cho biết ông/bà là người đứng đầu. Xin mở đường dẫn, đọc, rồi xác nhận nếu nội dung đúng. Xác nhận của ông/bà được ghi nhận qua liên kết; làm trên điện thoại được, không cần tài khoản.`,
+      ),
+      nominationFactsBlock(facts),
+      {
+        kind: "button",
+        label: "Đọc và xác nhận",
+        url: `${facts.publicUrl}${routes.reportLink(linkTokenPlaceholder)}`,
+      },
+      paragraph(
+        "Khi ông/bà chưa xác nhận, hai giấy tờ này chưa vào hồ sơ. Nếu ông/bà không phải là người đứng đầu đơn vị, xin bỏ qua thư này.",
+      ),
+    ],
+  );
+
+/**
+ * Builds the email that notifies the officers that the confirmed report and letter are in the
+ * dossier.
+ */
+export const reportConfirmedMail = (
+  facts: NominationMailContext,
+  { by, occasion }: { readonly by: string; readonly occasion: string },
+): Mail =>
+  buildNominationMail(
+    facts,
+    "report-confirmed",
+    occasion,
+    `Đã xác nhận báo cáo và tờ trình: ${facts.nomination.nominee.name}`,
+    [
+      paragraph(
+        `${by} đã xác nhận báo cáo thành tích và tờ trình. Hai giấy tờ đã có trong hồ sơ; ông/bà làm tiếp các mục còn lại rồi nộp.`,
+      ),
+      nominationFactsBlock(facts),
+      nominationPageButton(facts, "Mở hồ sơ để làm tiếp"),
+    ],
+  );
+
+export function reportReturnedMail(
+  facts: NominationMailContext,
+  { by, reason, occasion }: Readonly<Record<"by" | "occasion" | "reason", string>>,
+): Mail {
+  return buildNominationMail(
+    facts,
+    "facts-answered",
+    `report-${occasion}`,
+    `Cần sửa báo cáo thành tích: ${facts.nomination.nominee.name}`,
+    [
+      paragraph(`${by} chưa xác nhận báo cáo thành tích và tờ trình, với lý do: “${reason}”`),
+      paragraph("Xin sửa rồi gửi xác nhận lại. Khi chưa được xác nhận, hồ sơ chưa nộp được."),
+      nominationFactsBlock(facts),
+      nominationPageButton(facts, "Mở hồ sơ để sửa"),
+    ],
+  );
+}

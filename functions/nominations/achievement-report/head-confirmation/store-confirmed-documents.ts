@@ -1,0 +1,123 @@
+import type { GeneratedSlot } from "../../../../schemas/catalogue/documents/slots.ts";
+import type { AcceptedFile, DocumentConfirmation } from "../../../../schemas/files/dossier.ts";
+import type { Actor } from "../../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { changeDraft } from "../../dossier/change-draft.ts";
+import { addCheckedFile } from "../../documents/files.rules.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
+import {
+  emptyGeneratedSlots,
+  generatedFileName,
+  buildSubmissionDocuments,
+  hashReportContent,
+} from "../../letters/report-documents.rules.ts";
+
+/** Dependencies for generating the report and letter and storing them in a dossier. */
+export type StoreDocumentsDeps = Pick<
+  Deps,
+  | "clock"
+  | "hasher"
+  | "drawLetter"
+  | "files"
+  | "inspector"
+  | "mode"
+  | "nominations"
+  | "random"
+  | "registry"
+>;
+
+/**
+ * `kept`: the documents are stored. `changed`: the text differs from what the head read. `sealed`:
+ * the dossier is no longer editable.
+ */
+type StoreOutcome = "changed" | "kept" | "sealed";
+
+/**
+ * Generates the confirmed report and letter as PDFs and stores them in whichever of their slots are
+ * empty. Idempotent: confirming twice creates no further files.
+ */
+export async function storeConfirmedDocuments(
+  deps: StoreDocumentsDeps,
+  nomination: Nomination,
+  { seen, confirmed, actor }: Confirmation,
+): Promise<{ readonly outcome: StoreOutcome; readonly nomination: Nomination }> {
+  const { hasher, nominations } = deps;
+  if (hashReportContent(nomination, hasher) !== seen) return { outcome: "changed", nomination };
+  const open = emptyGeneratedSlots(await nominations.listFiles(nomination.id));
+  const generated = await generateDocuments(deps, nomination, { confirmed, open });
+  const result = await changeDraft(deps, nomination.id, async (current) => {
+    const files = await nominations.listFiles(current.id);
+    const emptySlots = emptyGeneratedSlots(files);
+    const updates = generated
+      .filter(({ slot }) => emptySlots.some((item) => item === slot))
+      .map((file) => addCheckedFile(current, files, file));
+    if (hashReportContent(current, hasher) !== seen || updates.length === 0) return undefined;
+    return {
+      after: {
+        ...current,
+        updatedAt: confirmed.at,
+        ...(current.head && { head: { ...current.head, answered: true, returned: undefined } }),
+      },
+      files: updates.flatMap((item) => item.files),
+      events: [
+        ...updates.flatMap((item) => item.events),
+        {
+          kind: "report-confirmed" as const,
+          at: confirmed.at,
+          actor,
+          facts: { head: `${confirmed.by}, ${confirmed.email}` },
+        },
+      ],
+    };
+  });
+  if (result.outcome === "sealed") return { outcome: "sealed", nomination: result.nomination };
+  const isUnchanged = hashReportContent(result.nomination, hasher) === seen;
+  return { outcome: isUnchanged ? "kept" : "changed", nomination: result.nomination };
+}
+
+/** A confirmation of the documents, with the hash of the text that was read (`seen`). */
+type Confirmation = {
+  readonly seen: string;
+  readonly confirmed: DocumentConfirmation;
+  readonly actor: Actor;
+};
+
+const generateDocuments = async (
+  deps: StoreDocumentsDeps,
+  nomination: Nomination,
+  {
+    confirmed,
+    open,
+  }: { readonly confirmed: DocumentConfirmation; readonly open: readonly GeneratedSlot[] },
+): Promise<readonly AcceptedFile[]> => {
+  const facts = await loadDocumentInput(deps, nomination, confirmed);
+  const documents = buildSubmissionDocuments({ ...facts, mode: deps.mode });
+  const generate = async (slot: GeneratedSlot): Promise<AcceptedFile> => {
+    const bytes = await deps.drawLetter(documents[slot]);
+    const id = deps.random.id("f");
+    const inspection = await deps.inspector({ bytes, declaredType: "application/pdf" });
+    if (inspection.outcome === "refused")
+      throw new Error(
+        `The generated ${slot} of nomination ${nomination.id} failed inspection: ${inspection.reason}`,
+      );
+    const { type, mediaType, sha256, pages, size } = inspection;
+    return {
+      id,
+      nominationId: nomination.id,
+      slot,
+      name: generatedFileName(slot),
+      size,
+      state: "accepted",
+      receivedAt: confirmed.at,
+      removed: false,
+      confirmed,
+      type,
+      mediaType,
+      sha256,
+      pages,
+      ...(await deps.files.save(nomination.id, id, bytes, mediaType)),
+    };
+  };
+  return Promise.all(open.map(generate));
+};

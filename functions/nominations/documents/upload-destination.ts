@@ -1,0 +1,160 @@
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import type { FileCheckResult } from "../../../schemas/files/received-file.ts";
+import type { Slot } from "../../../schemas/catalogue/documents/slots.ts";
+import {
+  awaitsAnswer,
+  type ProvinceSubmission,
+} from "../../../schemas/submissions/province-submission.ts";
+import { submissionSlots } from "../province-submission/province-submission.rules.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { isEditable } from "../dossier/editing.rules.ts";
+import { addCheckedFile } from "./files.rules.ts";
+import { exceededFileLimit, insertIntoSlot } from "./pages.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { addToEarlierAward } from "./earlier-award-scan.ts";
+
+type UploadDestination = {
+  /** The files received so far. */
+  readonly files: readonly DossierFile[];
+  readonly addFile: (file: DossierFile, replaces?: string) => Promise<FileCheckResult>;
+};
+
+/**
+ * Loads the dossier, people list, submission or earlier award that an upload belongs to, with a
+ * function to add the file; undefined if it no longer accepts files.
+ */
+export async function loadUploadDestination(
+  deps: Pick<Deps, "earlierAwards" | "nominations" | "peopleLists" | "sessions" | "submissions">,
+  id: Id,
+  slot: Slot,
+): Promise<UploadDestination | undefined> {
+  if (id.startsWith("e-")) {
+    const entry = await deps.earlierAwards.find(id);
+    return entry?.state === "draft"
+      ? { files: entry.files, addFile: (file) => addToEarlierAward(deps, file) }
+      : undefined;
+  }
+  if (id.startsWith("l-")) {
+    const list = await deps.peopleLists.find(id);
+    if (!list || list.state === "submitted") return undefined;
+    return {
+      files: await deps.peopleLists.listFiles(id),
+      addFile: (file, replaces) => addToList(deps, file, replaces),
+    };
+  }
+  if (id.startsWith("t-")) {
+    const submission = await deps.submissions.find(id);
+    if (!submission || !acceptsUpload(submission, slot)) return undefined;
+    return {
+      files: await deps.submissions.listFiles(id),
+      addFile: (file, replaces) => addToSubmission(deps, file, replaces),
+    };
+  }
+  if (id.startsWith("m-")) {
+    if ((await deps.sessions.findMeeting(id))?.state !== "draft") return undefined;
+    return {
+      files: await deps.sessions.listMeetingFiles(id),
+      addFile: (file) => addToMeeting(deps, file),
+    };
+  }
+  const dossier = await deps.nominations.findWithFiles(id);
+  if (!dossier || !isEditable(dossier.nomination)) return undefined;
+  return { files: dossier.files, addFile: (file, replaces) => addToDossier(deps, file, replaces) };
+}
+
+function addToDossier(
+  { nominations }: Pick<Deps, "nominations">,
+  file: DossierFile,
+  replaces?: string,
+): Promise<FileCheckResult> {
+  return retryOnConflict(async () => {
+    const dossier = await nominations.findWithFiles(file.nominationId);
+    if (!dossier || !isEditable(dossier.nomination)) return { outcome: "ignored" };
+    const { nomination, files } = dossier;
+    const existing = files.find(({ id }) => id === file.id);
+    if (existing) return { outcome: existing.state };
+    const toSave = enforceFileLimits(file, files, replaces);
+    const change = addCheckedFile(nomination, files, toSave, replaces);
+    await nominations.save({ before: nomination, ...change });
+    return { outcome: toSave.state };
+  });
+}
+
+function addToList(
+  { peopleLists }: Pick<Deps, "peopleLists">,
+  file: DossierFile,
+  replaces?: string,
+): Promise<FileCheckResult> {
+  return retryOnConflict(async () => {
+    const list = await peopleLists.find(file.nominationId);
+    if (!list || list.state === "submitted") return { outcome: "ignored" };
+    const files = await peopleLists.listFiles(list.id);
+    const existing = files.find(({ id }) => id === file.id);
+    if (existing) return { outcome: existing.state };
+    const toSave = enforceFileLimits(file, files, replaces);
+    await peopleLists.save(list, insertIntoSlot(files, toSave, replaces));
+    return { outcome: toSave.state };
+  });
+}
+
+const acceptsUpload = (submission: ProvinceSubmission, slot: Slot): boolean =>
+  slot === submissionSlots.answer ? awaitsAnswer(submission) : submission.state === "drawn";
+
+function addToSubmission(
+  { submissions }: Pick<Deps, "submissions">,
+  file: DossierFile,
+  replaces?: string,
+): Promise<FileCheckResult> {
+  return retryOnConflict(async () => {
+    const submission = await submissions.find(file.nominationId);
+    if (!submission || !acceptsUpload(submission, file.slot)) return { outcome: "ignored" };
+    const files = await submissions.listFiles(submission.id);
+    const existing = files.find(({ id }) => id === file.id);
+    if (existing) return { outcome: existing.state };
+    // What was sent must not use up the room for the scan of an answer.
+    const counted = files.filter(({ slot }) => submission.state === "drawn" || slot === file.slot);
+    const toSave = enforceFileLimits(file, counted, replaces);
+    await submissions.save(submission, insertIntoSlot(files, toSave, replaces));
+    return { outcome: toSave.state };
+  });
+}
+
+function addToMeeting(
+  { sessions }: Pick<Deps, "sessions">,
+  file: DossierFile,
+): Promise<FileCheckResult> {
+  return retryOnConflict(async () => {
+    const meeting = await sessions.findMeeting(file.nominationId);
+    if (meeting?.state !== "draft") return { outcome: "ignored" };
+    const files = await sessions.listMeetingFiles(meeting.id);
+    const existing = files.find(({ id }) => id === file.id);
+    if (existing) return { outcome: existing.state };
+    const toSave = enforceFileLimits(file, files, undefined);
+    await sessions.saveMeeting(meeting, { files: insertIntoSlot(files, toSave) });
+    return { outcome: toSave.state };
+  });
+}
+
+/** Turns a file that would exceed a limit into a refused file. */
+const enforceFileLimits = (
+  file: DossierFile,
+  files: readonly DossierFile[],
+  replaces: string | undefined,
+): DossierFile => {
+  const reason = file.state === "accepted" ? exceededFileLimit(files, file, replaces) : undefined;
+  if (reason === undefined) return file;
+  return {
+    id: file.id,
+    nominationId: file.nominationId,
+    slot: file.slot,
+    name: file.name,
+    size: file.size,
+    receivedAt: file.receivedAt,
+    ...(file.batch && { batch: file.batch }),
+    removed: false,
+    state: "refused",
+    reason,
+    details: [],
+  };
+};

@@ -1,0 +1,211 @@
+import { slots } from "../../../../schemas/catalogue/documents/slots.ts";
+import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import { FileList, FileRow } from "../../../platform/components/documents/file-list.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { uiMessages } from "../../../platform/messages/ui.messages.ts";
+import { describeMessages, formatDoubt } from "../../achievement-report/describe.messages.ts";
+import type { Doubt } from "../../achievement-report/doubts.rules.ts";
+import { pendingReviewMessages } from "../../stages/waiting.messages.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { CertificateClaims } from "../../../../schemas/submissions/submission-reference.ts";
+import { formatShortDate } from "../../../../schemas/values/dates.ts";
+import {
+  submissionFileName,
+  type SubmissionPart,
+} from "../../province-submission/province-submission.rules.ts";
+import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
+import { formatSubmissionName, submissionFactMessages } from "../submission-facts.messages.ts";
+import { reportMessages } from "../../letters/report.messages.ts";
+
+/** Renders the reasons for which a part of a dossier was returned; nothing if there are none. */
+export const ReturnReasonsNotice = ({ reasons }: { readonly reasons: readonly string[] }) => {
+  const { language } = usePageContext();
+  return reasons.length === 0 ? null : (
+    <Notice kind="warning" title={uiMessages[language].tasks.fix}>
+      {reasons.map((reason) => (
+        <p class="as-typed">{reason}</p>
+      ))}
+    </Notice>
+  );
+};
+
+/** Warns on a form that an edit cancels the head's confirmation; nothing without a confirmation. */
+export const ConfirmedTextNotice = ({
+  confirmedBy,
+}: {
+  readonly confirmedBy: string | undefined;
+}) => {
+  const { language } = usePageContext();
+  return confirmedBy === undefined ? null : (
+    <Notice kind="warning" title={reportMessages[language].editWarningTitle(confirmedBy)}>
+      <p>{reportMessages[language].editWarning}</p>
+    </Notice>
+  );
+};
+
+/** Renders warnings about doubtful citations and figures; nothing if there are none. */
+export const DoubtNotice = ({
+  doubts,
+  next,
+}: {
+  readonly doubts: readonly Doubt[];
+  /** The advice below the warnings. Defaults to the advice for the dossier's author. */
+  readonly next?: string;
+}) => {
+  const { language } = usePageContext();
+  return doubts.length === 0 ? null : (
+    <Notice kind="warning" title={describeMessages[language].doubtsTitle}>
+      <ul>
+        {doubts.map((doubt) => (
+          <li>{formatDoubt(doubt, language)}</li>
+        ))}
+      </ul>
+      <p>{next ?? describeMessages[language].doubtsNext}</p>
+    </Notice>
+  );
+};
+
+/** Returns the name of a file's slot, with "2/3" when the slot holds several files. */
+const slotLabel = (
+  file: AcceptedFile,
+  files: readonly AcceptedFile[],
+  language: Language,
+): string => {
+  const siblings = files.filter(({ slot }) => slot === file.slot);
+  const name = slots[file.slot][language];
+  return siblings.length > 1 ? `${name} (${siblings.indexOf(file) + 1}/${siblings.length})` : name;
+};
+
+/** Renders a dossier's files, each linked below the base URL `at`. */
+export const DossierFileList = ({
+  files,
+  at,
+}: {
+  readonly files: readonly AcceptedFile[];
+  readonly at: string;
+}) => {
+  const { language } = usePageContext();
+  return (
+    <FileList>
+      {files.map((file) => (
+        <FileRow
+          name={file.name}
+          href={`${at}/${file.id}`}
+          slot={slotLabel(file, files, language)}
+          thumbnail={file.thumbnail}
+          turned={file.turned}
+          bytes={file.size}
+          pages={file.pages ?? undefined}
+        />
+      ))}
+    </FileList>
+  );
+};
+
+/** Renders what was and was not checked about a submission's signatures; none means a scan. */
+export const SignatureFacts = ({
+  certificates,
+}: {
+  readonly certificates: readonly CertificateClaims[];
+}) => {
+  const { language } = usePageContext();
+  const messages = submissionFactMessages[language];
+  if (certificates.length === 0) return <p class="hint">{messages.scan}</p>;
+  return (
+    <>
+      <p class="hint">{messages.verified}</p>
+      {certificates.map(({ name, issuer, selfSigned, validUntil }) => (
+        <p class="hint">
+          {messages.certificate(name, formatShortDate(validUntil))}{" "}
+          {selfSigned ? messages.selfSigned : messages.issuedBy(issuer)}
+        </p>
+      ))}
+      <p class="hint">{messages.unknownTrust}</p>
+    </>
+  );
+};
+
+/**
+ * Renders the first document of a dossier: the province's submission with its minutes, linked below
+ * the base URL `at`, or that it is missing. Nothing before the province's appraisal.
+ */
+export const ProvinceSubmissionFiles = ({
+  nomination,
+  at,
+}: {
+  readonly nomination: Nomination;
+  readonly at: string;
+}) => {
+  const { language } = usePageContext();
+  const messages = submissionFactMessages[language];
+  const submission = nomination.provinceSubmission;
+  if (!submission)
+    return lacksSubmission(nomination) ? (
+      <Notice kind="warning" title={messages.missing}>
+        <p>{messages.missingNext}</p>
+      </Notice>
+    ) : null;
+  const links = (part: SubmissionPart, count: number, name: string) =>
+    Array.from({ length: count }, (_, index) => (
+      <a href={`${at}/${submissionFileName(part, index + 1)}`}>
+        {count > 1 ? `${name} (${index + 1}/${count})` : name}
+      </a>
+    ));
+  const name = formatSubmissionName(submission, language);
+  return (
+    <FileList>
+      <li class="file">
+        <div class="file-what">
+          <span class="slot">
+            {messages[submission.kind === "decision" ? "decisionOf" : "of"](submission.issuer)}
+          </span>
+          {links("signed", submission.signedFiles, name)}
+          {links("minutes", submission.minutesFiles, messages.minutes)}
+        </div>
+        <div class="file-more">
+          <SignatureFacts certificates={submission.certificates} />
+        </div>
+      </li>
+    </FileList>
+  );
+};
+
+/** Renders the notice that names the nominees without a province's submission; nothing if none. */
+export const MissingSubmissionNotice = ({
+  awardees,
+}: {
+  readonly awardees: readonly Pick<Nomination, "nominee" | "province">[];
+}) => {
+  const { language } = usePageContext();
+  return awardees.length === 0 ? null : (
+    <Notice kind="warning" title={submissionFactMessages[language].missing}>
+      <p>
+        {submissionFactMessages[language].missingFor(
+          awardees.map(({ nominee, province }) => `${nominee.name} (${province})`).join("; "),
+        )}
+      </p>
+    </Notice>
+  );
+};
+
+/** Renders a notice that the reviewer's previous answer was recorded, linking to it at `done`. */
+export const AnswerRecordedNotice = ({
+  done,
+  left,
+}: {
+  readonly done: string | undefined;
+  /** How many reviews are still pending. */
+  readonly left?: string | undefined;
+}) => {
+  const { language } = usePageContext();
+  return done === undefined ? null : (
+    <Notice kind="done" title={pendingReviewMessages[language].recorded}>
+      {left !== undefined && <p>{pendingReviewMessages[language].left(left)}</p>}
+      <p>
+        <a href={done}>{pendingReviewMessages[language].recordedShow}</a>
+      </p>
+    </Notice>
+  );
+};

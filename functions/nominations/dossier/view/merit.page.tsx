@@ -1,0 +1,15 @@
+import { maxMeritChars } from "../../../../schemas/nominations/merit.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import type { FieldError } from "../../../platform/components/forms/field.tsx";
+import { meritMessages } from "../../achievement-report/merit.messages.ts";
+import { isMeritTooLong } from "../../achievement-report/merit.rules.ts";
+import { unprintableErrors } from "../../../platform/messages/unprintable.messages.ts";
+
+export const meritErrors = (merit: string, language: Language): FieldError[] =>
+  isMeritTooLong(merit)
+    ? [{ field: "merit", message: meritMessages[language].tooLong(maxMeritChars, merit.length) }]
+    : unprintableErrors([["merit", merit]], language);
+
+/** Returns the summary list row for a merit line, or none if there is no line. */
+export const meritRows = (merit: string | undefined, language: Language) =>
+  merit === undefined ? [] : [{ label: meritMessages[language].label, value: merit }];

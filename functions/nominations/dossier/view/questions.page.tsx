@@ -1,0 +1,162 @@
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import type { OfficeConsultation } from "../../questions/offices.rules.ts";
+import { officeMessages } from "../../questions/offices.messages.ts";
+import type { Question } from "../../questions/questions.rules.ts";
+import { questionMessages } from "../../questions/questions.messages.ts";
+import type { AnsweredObjection } from "../objections.rules.ts";
+import { objectionMessages } from "../objections.messages.ts";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+
+type Props = { readonly questions: readonly Question[] };
+
+/** Renders the questions to a unit, each with its answer. */
+export const QuestionList = ({ questions }: Props) => {
+  const { language } = usePageContext();
+  const messages = questionMessages[language];
+  return (
+    <dl class="summary">
+      {questions.map(({ text, from, at, answer }) => (
+        <div>
+          <dt>{text}</dt>
+          <dd>
+            <p class="hint">{messages.askedBy(from, formatDateTime(at, language))}</p>
+            {answer ? answer.text : messages.waits}
+            {answer && (
+              <p class="hint">
+                {messages.answeredBy(answer.from, formatDateTime(answer.at, language))}
+              </p>
+            )}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+};
+
+type ConsultationProps = {
+  readonly consulted: readonly OfficeConsultation[];
+};
+
+/** Renders the questions to outside offices, each with its answer or status. */
+export const ConsultationList = ({ consulted }: ConsultationProps) => {
+  const { language } = usePageContext();
+  const messages = officeMessages[language];
+  return (
+    <dl class="summary">
+      {consulted.map(({ office, text, from, at, due, late, unreached, verdict, answer }) => (
+        <div>
+          <dt>{office}</dt>
+          <dd>
+            <p>
+              <strong>
+                {verdict
+                  ? messages.verdicts[verdict]
+                  : messages[unreached ? "unreached" : late ? "silent" : "waits"]}
+              </strong>
+            </p>
+            {answer?.text && <p class="as-typed">{answer.text}</p>}
+            {answer && (
+              <p class="hint">
+                {messages.answeredBy(answer.from, formatDateTime(answer.at, language))}
+                {late && ` – ${messages.late}`}
+              </p>
+            )}
+            <p class="as-typed">{text}</p>
+            <p class="hint">
+              {messages.askedBy(
+                from,
+                formatDateTime(at, language),
+                formatShortDate(toLocalDate(due)),
+              )}
+            </p>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+};
+
+/**
+ * Renders the section on outside offices, with a link to ask one if `askAt` is set; nothing if both
+ * are absent.
+ */
+export const ConsultationsSection = ({
+  askAt,
+  ...listProps
+}: ConsultationProps & { readonly askAt?: string | undefined }) => {
+  const { language } = usePageContext();
+  const messages = officeMessages[language];
+  if (listProps.consulted.length === 0 && askAt === undefined) return null;
+  return (
+    <section aria-labelledby="offices">
+      <h2 id="offices">{messages.title}</h2>
+      {listProps.consulted.length > 0 && <ConsultationList {...listProps} />}
+      {askAt !== undefined && (
+        <p>
+          <a href={`${askAt}?whom=office`}>{messages.ask}</a>
+        </p>
+      )}
+    </section>
+  );
+};
+
+type ObjectionsProps = {
+  readonly objections: readonly AnsweredObjection[];
+  readonly published?: Nomination["published"];
+};
+
+/** Renders the objection period and the answered objections; nothing if there is neither. */
+export const PublicObjections = ({ objections, published }: ObjectionsProps) => {
+  const { language } = usePageContext();
+  const messages = objectionMessages[language];
+  if (objections.length === 0 && !published) return null;
+  const day = (at: string) => formatShortDate(toLocalDate(at));
+  return (
+    <section aria-labelledby="objections">
+      <h2 id="objections">{messages.title}</h2>
+      {published && (
+        <p>
+          {messages.published(day(published.from), day(published.until))}{" "}
+          <a href={routes.nominees()}>{messages.see}</a>
+        </p>
+      )}
+      {objections.length > 0 && <ObjectionList objections={objections} />}
+    </section>
+  );
+};
+
+export const ObjectionList = ({ objections }: ObjectionsProps) => {
+  const { language } = usePageContext();
+  const messages = objectionMessages[language];
+  return (
+    <dl class="summary">
+      {objections.map(({ number, finding, text, answer, from, at }) => (
+        <div>
+          <dt>{messages.objection(number)}</dt>
+          <dd>
+            {text !== undefined && <p class="as-typed">{text}</p>}
+            <p>
+              <strong>{messages.findings[finding]}</strong>
+            </p>
+            <p class="as-typed">{answer}</p>
+            <p class="hint">{messages.answeredBy(from, formatDateTime(at, language))}</p>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+};
+
+type AnswerObjectionLinkProps = { readonly nomination: Nomination };
+
+/** Renders the desk's link to an unanswered objection, if there is one. */
+export const AnswerObjectionLink = ({ nomination: { id, objected } }: AnswerObjectionLinkProps) => {
+  const { language } = usePageContext();
+  return objected === undefined ? null : (
+    <p>
+      <a href={routes.deskNominationObjections(id)}>{objectionMessages[language].toAnswer}</a>
+    </p>
+  );
+};

@@ -1,0 +1,56 @@
+import { defineMessages } from "../../../platform/messages/catalogue.ts";
+
+export const resubmissionMessages = defineMessages({
+  vi: {
+    title: (changed: number) =>
+      changed === 0 ? "Đơn vị nộp lại mà không sửa gì" : `Đơn vị đã sửa ${changed} mục và nộp lại`,
+    returnedAt: (stage: string) => `Trả lại ở bước: ${stage}`,
+    asked: (part: string) => `Yêu cầu · ${part}`,
+    notAsked: "Không có yêu cầu về phần này",
+    unchanged: "Phần này không thay đổi",
+    nothingElse: "Các phần khác của báo cáo và giấy tờ không thay đổi.",
+    fields: {
+      nomineeName: "Đã sửa tên",
+      position: "Đã sửa chức vụ",
+      merit: "Đã sửa câu ghi thành tích",
+      achievements: "Đã sửa thành tích",
+      earlierAwards: "Đã sửa khen thưởng đã khai",
+      scores: "Đã sửa điểm tự chấm",
+    },
+    files: {
+      replaced: "Đã thay tệp",
+      added: "Đã thêm tệp",
+      removed: "Đã bỏ tệp",
+      reordered: "Đã đổi thứ tự",
+    },
+    was: "Trước:",
+    now: "Nay:",
+  },
+  en: {
+    title: (changed: number) =>
+      changed === 0
+        ? "Resubmitted without a change"
+        : `Resubmitted with ${changed === 1 ? "one part" : `${changed} parts`} changed`,
+    returnedAt: (stage: string) => `Returned at: ${stage}`,
+    asked: (part: string) => `Requested · ${part}`,
+    notAsked: "Nothing was requested here",
+    unchanged: "This part did not change",
+    nothingElse: "Nothing else in the report and documents changed.",
+    fields: {
+      nomineeName: "Name changed",
+      position: "Position changed",
+      merit: "Merit line changed",
+      achievements: "Achievements changed",
+      earlierAwards: "Declared awards changed",
+      scores: "Self-assessment changed",
+    },
+    files: {
+      replaced: "File replaced",
+      added: "File added",
+      removed: "File removed",
+      reordered: "Order changed",
+    },
+    was: "Was:",
+    now: "Now:",
+  },
+});

@@ -1,0 +1,121 @@
+import { getStageRule } from "../../../../schemas/catalogue/stages.ts";
+import { formatLongDate, toLocalDate } from "../../../../schemas/values/dates.ts";
+import { StateTag } from "../../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { resubmissionMessages } from "./resubmission.messages.ts";
+import type { DossierChange, LineEdit, Resubmission } from "./resubmission.rules.ts";
+import { returnPartTitle } from "../../review/review.rules.ts";
+
+type Props = {
+  readonly resubmission: Resubmission | undefined;
+  /** The base URL of the files. */
+  readonly at: string;
+};
+
+/** Shows each request beside its change. It only reports: the reader judges whether they match. */
+export const ResubmissionCard = ({ resubmission, at }: Props) => {
+  const { language } = usePageContext();
+  if (!resubmission) return null;
+  const messages = resubmissionMessages[language];
+  const { parts, returnedBy, submittedAt } = resubmission;
+  const changed = parts.filter(({ changes }) => changes.length > 0).length;
+  return (
+    <section class="changes" aria-labelledby="changes">
+      <header>
+        <h2 id="changes">{messages.title(changed)}</h2>
+        <p class="facts">
+          {formatLongDate(toLocalDate(submittedAt), language)}
+          {returnedBy && ` · ${messages.returnedAt(getStageRule(returnedBy).title[language])}`}
+        </p>
+      </header>
+      <ul>
+        {parts.map(({ slot, requests, changes }) => {
+          const title = returnPartTitle(slot ?? "text", language);
+          return (
+            <li>
+              <div>
+                <p class="facts">{requests.length > 0 ? messages.asked(title) : title}</p>
+                {requests.length === 0 && <p class="muted">{messages.notAsked}</p>}
+                {requests.map((request) => (
+                  <p class="as-typed" lang="vi">
+                    “{request}”
+                  </p>
+                ))}
+              </div>
+              <div>
+                {changes.length === 0 && <StateTag shape="alert" text={messages.unchanged} />}
+                {changes.map((change) => (
+                  <Change change={change} at={at} />
+                ))}
+              </div>
+            </li>
+          );
+        })}
+      </ul>
+      {changed > 0 && <p class="facts">{messages.nothingElse}</p>}
+    </section>
+  );
+};
+
+const Change = ({ change, at }: Pick<Props, "at"> & { readonly change: DossierChange }) => {
+  const { language } = usePageContext();
+  const messages = resubmissionMessages[language];
+  if (change.kind === "text")
+    return (
+      <>
+        <p class="did">{messages.fields[change.field]}</p>
+        {change.edits.map((edit) => (
+          <Edit edit={edit} />
+        ))}
+      </>
+    );
+  const { added, removed } = change;
+  const withAdded = removed.length > 0 ? "replaced" : "added";
+  const withoutAdded = removed.length > 0 ? "removed" : "reordered";
+  return (
+    <>
+      <p class="did">{messages.files[added.length > 0 ? withAdded : withoutAdded]}</p>
+      {removed.map(({ name }) => (
+        <p>
+          <span class="hidden">{messages.was} </span>
+          <del>{name}</del>
+        </p>
+      ))}
+      {added.map(({ id, name }) => (
+        <p>
+          <a href={`${at}/${id}`} target="_blank">
+            {name}
+          </a>
+        </p>
+      ))}
+    </>
+  );
+};
+
+const contextWords = 8;
+
+const Edit = ({ edit }: { readonly edit: LineEdit }) => {
+  const { language } = usePageContext();
+  const messages = resubmissionMessages[language];
+  const [before, after] = [edit.before.split(" "), edit.after.split(" ")];
+  return (
+    <p>
+      {before.length > contextWords && "… "}
+      {before.slice(-contextWords).join(" ")}{" "}
+      {edit.removed !== "" && (
+        <>
+          <span class="hidden">{messages.was} </span>
+          <del>{edit.removed}</del>{" "}
+        </>
+      )}
+      {edit.added !== "" && (
+        <>
+          <span class="hidden">{messages.now} </span>
+          <ins>{edit.added}</ins>{" "}
+        </>
+      )}
+      {after.slice(0, contextWords).join(" ")}
+      {after.length > contextWords && " …"}
+    </p>
+  );
+};

@@ -1,0 +1,38 @@
+import { isStage, type StageName } from "../../../../schemas/catalogue/stages.ts";
+import type { NominationEvent } from "../../../../schemas/nominations/event.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+
+/** A stage that a nomination has passed. */
+export type StageResult = {
+  readonly stage: StageName;
+  readonly at: Instant;
+  /** Absent for a review, and for a vote whose counts are secret. */
+  readonly votes?: { readonly agree: number; readonly basis: number; readonly needed: number };
+  readonly sessionId?: string;
+};
+
+/**
+ * Checks whether a vote had too few ballots for its reason to be shown. Results in data formats 1
+ * and 2 quote their counts in the reason regardless.
+ */
+export const revealsBallots = (facts: NominationEvent["facts"]): boolean =>
+  ["agree", "disagree", "returned", "abstain"]
+    .map((choice) => Number(facts[choice] ?? Infinity))
+    .reduce((sum, count) => sum + count) < sessionRules.minVotersForSecrecy;
+
+export function listStageResults(events: readonly NominationEvent[]): readonly StageResult[] {
+  return events.flatMap(({ kind, at, facts }) => {
+    const { stage = "", agree, basis, needed, session } = facts;
+    if ((kind !== "stage-approved" && kind !== "voted") || !isStage(stage)) return [];
+    const votes = { agree: Number(agree), basis: Number(basis), needed: Number(needed) };
+    return [
+      {
+        stage,
+        at,
+        ...(agree !== undefined && basis !== undefined && !revealsBallots(facts) && { votes }),
+        ...(session !== undefined && { sessionId: session }),
+      },
+    ];
+  });
+}

@@ -1,0 +1,25 @@
+import { defineMessages } from "../../../platform/messages/catalogue.ts";
+import type { StageResult } from "./stage-results.rules.ts";
+
+export const summaryCardMessages = defineMessages({
+  vi: {
+    title: "Tóm tắt",
+    noScore: "Chưa có điểm",
+    result: ({ votes, sessionId }: Pick<StageResult, "sessionId" | "votes">): string => {
+      if (votes) return `${votes.agree}/${votes.basis} phiếu đồng ý`;
+      return sessionId === undefined ? "Đồng ý" : "Được chọn";
+    },
+    earlierAwards: "Đã được khen",
+    declaredAwards: "Chưa được xác nhận",
+  },
+  en: {
+    title: "Summary",
+    noScore: "No score",
+    result: ({ votes, sessionId }) => {
+      if (votes) return `${votes.agree} of ${votes.basis} agreed`;
+      return sessionId === undefined ? "Approved" : "Chosen";
+    },
+    earlierAwards: "Earlier awards",
+    declaredAwards: "Not confirmed yet",
+  },
+});

@@ -1,0 +1,86 @@
+import { getStageRule } from "../../../../schemas/catalogue/stages.ts";
+import type { ScoreSheet } from "../../../../schemas/nominations/scores.ts";
+import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
+import { StateTag } from "../../../platform/components/state-tag.tsx";
+import { SummaryList } from "../../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { meritMessages } from "../../achievement-report/merit.messages.ts";
+import { scoreMessages } from "../../scores/scores.messages.ts";
+import { sumScoreColumn } from "../../scores/scores.rules.ts";
+import type { StageResult } from "./stage-results.rules.ts";
+import { summaryCardMessages } from "./summary-card.messages.ts";
+
+type Props = {
+  readonly merit: string | undefined;
+  readonly scores: Pick<ScoreSheet, "lines"> | undefined;
+  /** Set without `scores` where the cluster has no scale. */
+  readonly appraisedScore: number | undefined;
+  readonly results?: readonly StageResult[];
+  /** The awards on record, as a sentence. */
+  readonly history?: string;
+  /** The awards that only the dossier names. */
+  readonly declaredAwards?: string;
+};
+
+/** The evidence at a glance, the same for everyone who decides. */
+export const SummaryCard = (props: Props) => {
+  const { language } = usePageContext();
+  const { merit, results = [], history, declaredAwards = "" } = props;
+  const messages = summaryCardMessages[language];
+  const lines = props.scores?.lines ?? [];
+  const totals = {
+    self: sumScoreColumn(lines, "self"),
+    checked: sumScoreColumn(lines, "checked"),
+    appraised: props.appraisedScore ?? sumScoreColumn(lines, "appraised"),
+  };
+  const hasScores = Object.values(totals).some((total) => total !== undefined);
+  const rows = [
+    ...results.map((result) => ({
+      label: getStageRule(result.stage).shortTitle[language],
+      value: (
+        <>
+          <StateTag shape="tick" text={messages.result(result)} />{" "}
+          <span class="facts">{formatShortDate(toLocalDate(result.at))}</span>
+        </>
+      ),
+    })),
+    ...(history === undefined ? [] : [{ label: messages.earlierAwards, value: history }]),
+    ...(declaredAwards === ""
+      ? []
+      : [{ label: messages.declaredAwards, value: <span lang="vi">{declaredAwards}</span> }]),
+  ];
+  if (merit === undefined && !hasScores && rows.length === 0) return null;
+  return (
+    <div class="card">
+      <h2>{messages.title}</h2>
+      {merit !== undefined && (
+        <p class="merit">
+          <span class="hidden">{meritMessages[language].label}: </span>
+          <span lang="vi">{merit}</span>
+        </p>
+      )}
+      {hasScores && (
+        <dl class="scores">
+          {(["self", "checked", "appraised"] as const).map((column) => (
+            <div>
+              <dt>{scoreMessages[language].columns[column]}</dt>
+              <dd>
+                {totals[column] === undefined ? (
+                  messages.noScore
+                ) : (
+                  <>
+                    <strong>{totals[column]}</strong> /100
+                  </>
+                )}
+                <svg class="meter" aria-hidden="true">
+                  <rect width={`${totals[column] ?? 0}%`} height={5} />
+                </svg>
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      {rows.length > 0 && <SummaryList rows={rows} />}
+    </div>
+  );
+};

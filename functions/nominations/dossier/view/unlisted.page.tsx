@@ -1,0 +1,40 @@
+import type { Organisation } from "../../../../schemas/registry/registry.ts";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
+import { unlistedMessages } from "./unlisted.messages.ts";
+import { isMissed } from "../../../platform/pure/page-context.ts";
+
+type Props = { readonly unit: Organisation };
+
+/**
+ * Renders why a cooperative that is not yet listed cannot submit, and who must act; nothing for a
+ * listed one.
+ */
+export const UnlistedNotice = ({ unit }: Props) => {
+  const pageContext = usePageContext();
+  const { name, province, joining } = unit;
+  if (!joining || isListedOrganisation(unit)) return null;
+  const messages = unlistedMessages[pageContext.language];
+  const { answer, at, due } = joining;
+  const day = (instant: string) => formatShortDate(toLocalDate(instant));
+  return answer?.given === "refused" ? (
+    <Notice kind="warning" title={messages.refused(name)}>
+      <p>{messages.why(answer.by.name, answer.reason ?? "")}</p>
+      <p>{messages.kept}</p>
+      <p>
+        <a href={routes.join()}>{messages.again}</a>
+      </p>
+    </Notice>
+  ) : (
+    <Notice kind="info" title={messages.waiting(name)}>
+      <p>{messages[isMissed(due, pageContext) ? "missed" : "who"](province, day(at), day(due))}</p>
+      <p>{messages.meanwhile}</p>
+      <p>
+        <a href={routes.join()}>{messages.change}</a>
+      </p>
+    </Notice>
+  );
+};

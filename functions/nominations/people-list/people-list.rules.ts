@@ -1,0 +1,59 @@
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
+import { type SlotEntry, buildSlotEntries } from "../dossier/checklist.rules.ts";
+import { type NominationFilesUpdate, addCheckedFile } from "../documents/files.rules.ts";
+
+/**
+ * Derives the nomination id for a row of a people list. Deterministic, so that retries create no
+ * duplicates.
+ */
+export const nominationIdForRow = (
+  hasher: (text: string) => string,
+  { id }: Pick<PeopleList, "id">,
+  { row }: Pick<ListedPerson, "row">,
+): Id => `n-${hasher(`${id} ${row}`).slice(0, 16)}`;
+
+/**
+ * Returns the id of the people list that a nomination was submitted with. Undefined when it is
+ * handled on its own, for example after resubmission.
+ */
+export const submittedListId = ({
+  listId,
+  dossierVersion,
+}: Pick<Nomination, "dossierVersion" | "listId">): Id | undefined =>
+  dossierVersion === 1 ? listId : undefined;
+
+/** Returns the checklist entries for the documents shared by everyone on a people list. */
+export const sharedDocumentSlots = (
+  { award, at }: PeopleList,
+  files: readonly DossierFile[],
+): readonly SlotEntry[] =>
+  buildSlotEntries({ award, state: "draft", since: at, returnReasons: [] }, files);
+
+/**
+ * Fills a nomination's empty slots with its list's shared documents, as its own file records that
+ * point to the same bytes. Filled slots are left alone. Returns undefined when there is nothing to
+ * add.
+ */
+export const addSharedDocuments = (
+  nomination: Nomination,
+  ownFiles: readonly DossierFile[],
+  { papers, at }: { readonly papers: readonly SlotEntry[]; readonly at: Instant },
+): NominationFilesUpdate | undefined => {
+  const emptySlots = buildSlotEntries(nomination, ownFiles).filter(
+    ({ files }) => files.length === 0,
+  );
+  const copies = papers
+    .filter(({ slot }) => emptySlots.some((entry) => entry.slot === slot))
+    .flatMap(({ files }) => files)
+    .map((file) => ({ ...file, nominationId: nomination.id, receivedAt: at }));
+  return copies.length === 0
+    ? undefined
+    : {
+        after: { ...nomination, updatedAt: at },
+        files: copies,
+        events: copies.flatMap((file) => addCheckedFile(nomination, [], file).events),
+      };
+};

@@ -1,0 +1,114 @@
+import { type AwardCode, getAward, isNationalAward } from "../../../schemas/catalogue/awards.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import {
+  provincialDecisionCode,
+  submissionLetterTemplates,
+} from "../../../schemas/catalogue/documents/letter-templates.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import {
+  ProvinceSubmission,
+  SubmissionFile,
+} from "../../../schemas/submissions/province-submission.ts";
+import type {
+  SubmissionCitation,
+  SubmissionReference,
+} from "../../../schemas/submissions/submission-reference.ts";
+import { digestWithout } from "../../../schemas/values/audit-chain.ts";
+import { currentFiles } from "../documents/file-order.rules.ts";
+
+type Numbered = Pick<ProvinceSubmission, "kind" | "number"> & { readonly allianceId?: string };
+
+/** Returns the code that is printed after a submission's number. */
+export function getSubmissionCode({ kind, allianceId }: Omit<Numbered, "number">): string {
+  if (kind === "decision") return provincialDecisionCode;
+  const issuer = allianceId === nationalAllianceId ? "national-alliance" : "provincial-alliance";
+  return submissionLetterTemplates[issuer].code;
+}
+
+/** Formats a submission's number as printed: `07/TTr-LMHTX`. */
+export const formatSubmissionNumber = (submission: Numbered): string =>
+  `${String(submission.number).padStart(2, "0")}/${getSubmissionCode(submission)}`;
+
+/** Returns the facts by which other documents cite a submission. */
+export const citeSubmission = (submission: ProvinceSubmission): SubmissionCitation => ({
+  number: formatSubmissionNumber(submission),
+  date: submission.date,
+  issuer: submission.issuer,
+});
+
+/** Returns the kind of paper that lists an award's nominees. */
+export function getSubmissionKind(award: AwardCode): ProvinceSubmission["kind"] {
+  if (isNationalAward(award)) return undefined;
+  return getAward(award).grantor === "provincial-alliance" ? "decision" : "proposal";
+}
+
+/** The slots that hold a submission's uploads. */
+export const submissionSlots = {
+  signed: "submission-letter",
+  minutes: "minutes",
+  answer: "evidence",
+} as const;
+export type UploadPart = keyof typeof submissionSlots;
+/** The uploads that are pinned when a submission is sent. */
+export type SubmissionPart = Exclude<UploadPart, "answer">;
+
+/** Returns the accepted uploads of one part, in page order. */
+export const uploadsOfPart = (files: readonly DossierFile[], part: UploadPart) =>
+  currentFiles(files).filter(({ slot }) => slot === submissionSlots[part]);
+
+/** Pins uploads for the issued record. */
+export const pinUploads = (files: readonly DossierFile[], part: SubmissionPart): SubmissionFile[] =>
+  uploadsOfPart(files, part).map((file) => SubmissionFile.parse(file));
+
+/** Hashes a submission without the fields that change after it is sent. */
+export const hashSubmission = (
+  submission: ProvinceSubmission,
+  sha256: (text: string) => string,
+): string =>
+  digestWithout(
+    ProvinceSubmission.parse(submission),
+    ["answeredEntries", "state", "version"],
+    sha256,
+  );
+
+/** Builds the reference that the listed nominations store; undefined before the issue. */
+export const buildSubmissionReference = (
+  submission: ProvinceSubmission,
+  sha256: (text: string) => string,
+): SubmissionReference | undefined =>
+  submission.issue && {
+    ...citeSubmission(submission),
+    id: submission.id,
+    ...(submission.kind && { kind: submission.kind }),
+    ...(submission.addressee !== undefined && { addressee: submission.addressee }),
+    hash: hashSubmission(submission, sha256),
+    certificates: submission.issue.certificates,
+    signedFiles: submission.issue.signed.length,
+    minutesFiles: submission.issue.minutes.length,
+  };
+
+/** Names an issued submission's file in a URL, beside the ids of a dossier's own files. */
+export const submissionFileName = (part: SubmissionPart, page: number): string =>
+  `submission-${part}-${page}`;
+
+/** Parses the result of `submissionFileName`; undefined for any other text. */
+export const parseSubmissionFileName = (
+  name = "",
+): { readonly part: SubmissionPart; readonly index: number } | undefined => {
+  const [, part, page] = /^submission-(signed|minutes)-([1-9]\d?)$/u.exec(name) ?? [];
+  return part === "signed" || part === "minutes" ? { part, index: Number(page) - 1 } : undefined;
+};
+
+const sortKey = ({ date, issuer, number }: SubmissionCitation): string =>
+  `${date} ${issuer} ${number.padStart(20, "0")}`;
+
+/** Lists the distinct submissions of some nominations, oldest first. */
+export const listSubmissionCitations = (
+  nominations: readonly Pick<ListedNomination, "provinceSubmission">[],
+): SubmissionCitation[] => {
+  const references = nominations.flatMap(({ provinceSubmission }) => provinceSubmission ?? []);
+  return [...new Map(references.map((reference) => [reference.id, reference])).values()]
+    .toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
+    .map(({ number, date, issuer }) => ({ number, date, issuer }));
+};

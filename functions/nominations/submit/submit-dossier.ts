@@ -1,0 +1,209 @@
+import type { DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { NominationSummary, Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { reportFailure } from "../../platform/report-failure.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resumeWorkflow } from "../stages/answer-stage.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
+import type { DossierGap } from "../dossier/checklist.rules.ts";
+import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
+import { determineNextHolder } from "../stages/next-holder.ts";
+import { loadNomineeClassification } from "../eligibility/past-awards.ts";
+import { assignScoreChecker } from "../scores/scoring-scale.ts";
+import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
+import { buildSubmissionReceipts } from "../dossier/recipients.ts";
+import { getStageRoute } from "../stages/routes.rules.ts";
+import { buildSubmission } from "./submission.rules.ts";
+import {
+  loadSubmissionBlockers,
+  loadSeasonAndOwner,
+  prefetchCampaign,
+} from "../eligibility/submission-blockers.ts";
+
+/**
+ * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the
+ * officer saw is submitted.
+ */
+type SubmitInput = {
+  readonly nominationId: Id;
+  readonly seat: PersonRole;
+  readonly seenVersion: number;
+  /**
+   * Set when submitting as part of a people list: the organisation's nominations of the season,
+   * loaded once for all.
+   */
+  readonly listNominations?: readonly NominationSummary[];
+};
+
+export type SubmitDossierDeps = Pick<
+  Deps,
+  "clock" | "hasher" | "executions" | "links" | "mailer" | "nominations" | "publicUrl" | "registry"
+>;
+
+type SubmitResult =
+  | { readonly outcome: "submitted"; readonly nomination: Nomination }
+  | { readonly outcome: "already"; readonly nomination: Nomination }
+  | { readonly outcome: "closed"; readonly nomination: Nomination }
+  | { readonly outcome: "changed-meanwhile" }
+  | {
+      readonly outcome: "refused";
+      readonly gaps: readonly DossierGap[];
+      readonly obstacles: readonly NominationObstacle[];
+    };
+
+/**
+ * Submits or resubmits a dossier: stores an immutable version, then starts or resumes the workflow
+ * and sends receipts. Idempotent: a repeat retries only the workflow and emails.
+ */
+export async function submitDossier(
+  deps: SubmitDossierDeps,
+  input: SubmitInput,
+): Promise<SubmitResult> {
+  const done = await saveSubmission(deps, input);
+  if (done.outcome === "submitted" || done.outcome === "already") {
+    // The submission is saved. The sweep recovers any failure here, so it must not be reported as
+    // an error.
+    const results = await Promise.allSettled([
+      startOrResumeWorkflow(deps, done.nomination),
+      done.written
+        ? deps.mailer.sendQueued(...done.written)
+        : buildSubmissionReceipts(deps, done.nomination).then((mails) =>
+            deps.mailer.send(...mails),
+          ),
+    ]);
+    for (const result of results) {
+      if (result.status === "fulfilled") continue;
+      reportFailure(result.reason, {
+        metric: "FollowUpFailures",
+        operation: "Follow up submission",
+        recordId: done.nomination.id,
+      });
+    }
+  }
+  return done;
+}
+
+/** A submission result with the emails saved in the same transaction. */
+type SaveResult = SubmitResult & { readonly written?: readonly Mail[] };
+
+const saveSubmission = async (
+  deps: Pick<Deps, "clock" | "hasher" | "nominations" | "publicUrl" | "registry">,
+  { nominationId, seat, seenVersion, listNominations }: SubmitInput,
+): Promise<SaveResult> => {
+  const { clock, hasher, nominations, registry } = deps;
+  const nomination = await nominations.find(nominationId);
+  if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
+  if (nomination.state === "closed") return { outcome: "closed", nomination };
+  if (nomination.state === "in-stage") return { outcome: "already", nomination };
+  if (nomination.version !== seenVersion) return { outcome: "changed-meanwhile" };
+  const [blockers] = await Promise.all([
+    loadSubmissionBlockers(deps, nomination, listNominations),
+    // Prefetched in one batch, for the route and the receipts.
+    loadSeasonAndOwner(registry, nomination),
+    registry.findOrganisation(nomination.allianceId),
+    registry.listHoldersByOrganisation(nomination.ownerId, toLocalDate(clock.now())),
+    prefetchCampaign(deps, nomination),
+  ]);
+  if (blockers.gaps.length > 0 || blockers.obstacles.length > 0) {
+    return { outcome: "refused", ...blockers };
+  }
+  const isResubmission = nomination.state === "returned";
+  const revision = isResubmission
+    ? await nominations.findStage(nominationId, nomination.visit)
+    : undefined;
+  // The revision has ended in the meantime (withdrawn or lapsed).
+  if (isResubmission && (!revision || revision.answer)) {
+    return { outcome: "changed-meanwhile" };
+  }
+  const { season, owner } = await loadSeasonAndOwner(registry, nomination);
+  // The cooperative's alliance may have changed since the draft was created.
+  const home =
+    nomination.state === "draft" ? await findResponsibleAlliance(deps, owner) : undefined;
+  const classification =
+    nomination.standing ?? (await loadNomineeClassification(deps, nomination.nominee, season.year));
+  const { listId, ...withoutList } = nomination;
+  const leavesList = nomination.state === "draft" && !listNominations;
+  const submitted = {
+    ...(leavesList ? withoutList : nomination),
+    ...home,
+    standing: classification,
+  };
+  const route = getStageRoute(nomination, season, owner);
+  const stage = route[nomination.current]?.name;
+  if (!stage)
+    throw new NotFound(`The route of nomination ${nominationId} has no step ${nomination.current}`);
+  const actor = actorFromSeat(seat);
+  const at = clock.now();
+  const files = await nominations.listFiles(nominationId);
+  const next = await determineNextHolder(deps, submitted, stage);
+  const answer = { answer: { outcome: "advanced" }, answeredAt: at, answeredBy: actor } as const;
+  const update = buildSubmission(
+    {
+      nomination: { ...submitted, ...(await assignScoreChecker(deps, submitted, stage)) },
+      files,
+      route,
+      stage,
+      next,
+      actor,
+      at,
+      written: await loadAuthorship(deps, nomination),
+    },
+    hasher,
+  );
+  // A people list shares one receipt, so it is not saved with each nomination.
+  const ownMails = submittedListId(update.after) === undefined && {
+    mails: await buildSubmissionReceipts(deps, update.after),
+  };
+  try {
+    const saved = await nominations.save({
+      before: nomination,
+      ...update,
+      ...ownMails,
+      ...(revision && { stage: { ...revision, ...answer } }),
+    });
+    return {
+      outcome: "submitted",
+      nomination: saved,
+      ...(ownMails && { written: ownMails.mails }),
+    };
+  } catch (error) {
+    if (error instanceof StaleWrite) return { outcome: "changed-meanwhile" };
+    throw error;
+  }
+};
+
+/** Loads the names of who wrote a dossier on its cooperative's behalf and who confirmed it. */
+const loadAuthorship = async (
+  { registry }: Pick<Deps, "registry">,
+  { writing, allianceId }: Nomination,
+): Promise<DossierVersion["written"]> => {
+  if (!writing) return undefined;
+  const ids = new Set(Object.values(writing.checked).map(({ personId }) => personId));
+  const [writer, alliance, ...officers] = await Promise.all([
+    registry.findPerson(writing.personId),
+    registry.findOrganisation(allianceId),
+    ...[...ids].map((id) => registry.findPerson(id)),
+  ]);
+  const names = officers.flatMap((officer) => (officer ? [officer.name] : []));
+  return {
+    by: [writer?.name, alliance?.name].filter(Boolean).join(", "),
+    confirmedBy: names.join(", "),
+  };
+};
+
+/** Starts a new nomination's workflow, or resumes the one that is waiting for a revision. */
+const startOrResumeWorkflow = async (
+  deps: Pick<Deps, "executions" | "links" | "nominations">,
+  nomination: Nomination,
+): Promise<void> => {
+  if (nomination.visit === 0) return deps.executions.startNomination(nomination);
+  const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
+  if (stage?.kind !== "revision") return;
+  await deps.links.revoke(nomination.id, "new-version");
+  await resumeWorkflow(deps, stage);
+};

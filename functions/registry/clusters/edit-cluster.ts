@@ -1,0 +1,130 @@
+import type { Cluster } from "../../../schemas/registry/registry.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import { Line } from "../../../schemas/primitives.ts";
+import { compareAlliances } from "../../../schemas/values/name-order.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type AuthorisedRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { type Reply } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { hasSameMembers } from "../blocs/bloc.rules.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
+import { ClusterPage } from "./cluster.page.tsx";
+import { clusterForm, toCluster } from "./cluster.rules.ts";
+import { clusterMessages } from "./cluster.messages.ts";
+
+const dependencies = [providers.clock, providers.registry, providers.sessions];
+
+/**
+ * Creates or edits a cluster for a year, prefilling the form from the previous year. Membership is
+ * locked once the cluster has opened a session; otherwise an editor could choose who votes on a
+ * nominee.
+ */
+export function editCluster(
+  deps: DepsFrom<typeof dependencies>,
+  request: AuthorisedRequest,
+): Promise<Reply> {
+  const { pageContext, seat, params, form } = request;
+  return retryOnConflict(async () => {
+    const { registry, clock } = deps;
+    const year = Number(params["year"]);
+    if (!Number.isInteger(year) || year < 2000 || year > 2100)
+      throw new NotFound("Cluster year must be between 2000 and 2100");
+    const id = params["cluster"] === "new" ? undefined : params["cluster"];
+    const existing = id === undefined ? undefined : await findLatestCluster(deps, id, year);
+    if (id !== undefined && (!existing || existing.allianceId !== undefined))
+      throw new NotFound(`Cluster was not found in ${year} or the year before`);
+
+    const today = toLocalDate(clock.now());
+    const alliances = (await registry.listAlliances())
+      .filter((alliance) => isInForce(alliance, today) || existing?.members.includes(alliance.id))
+      .toSorted(compareAlliances);
+    const yearClusters = await registry.listClusters(year);
+    // A new cluster that is sent twice is not its own rival.
+    const ownId = id ?? yearClusters.find((other) => isRepeatOf(other, form))?.id;
+    const context = {
+      year,
+      id,
+      alliances,
+      others: yearClusters.filter((other) => other.id !== ownId),
+    };
+    const stored = existing && {
+      name: existing.name,
+      leader: existing.leader,
+      deputy: existing.deputy,
+      members: existing.members,
+    };
+    return serveForm(request, {
+      form: clusterForm(pageContext.language, context),
+      stored,
+      render: (state) => ClusterPage({ year, form: state }),
+      save: async (values) => {
+        const cluster = toCluster(values, context);
+        const before = yearClusters.find((other) => other.id === cluster.id);
+        const redirect = `${routes.registry()}?year=${year}#clusters`;
+        if (before?.name === cluster.name && hasSameMembers(before, cluster)) return redirect;
+        if (before && !hasSameMembers(before, cluster) && (await hasOpenedSession(deps, before)))
+          return { errors: { members: clusterMessages[pageContext.language].errors.voted } };
+        const precondition = assertUnchanged(before, () => registry.findCluster(cluster.id, year));
+        const kind = before ? "corrected" : "added";
+        await registry.saveEdit(
+          {
+            clusters: [
+              {
+                ...cluster,
+                ...(before?.mergedMembers && { mergedMembers: before.mergedMembers }),
+              },
+            ],
+          },
+          { kind, actor: actorFromSeat(seat), facts: toLogFacts(cluster), precondition },
+        );
+        return redirect;
+      },
+    });
+  });
+}
+
+const isRepeatOf = (cluster: Cluster, form: URLSearchParams): boolean =>
+  cluster.name === Line.parse(form.get("name") ?? "") &&
+  cluster.leader === form.get("leader") &&
+  (cluster.deputy ?? "") === (form.get("deputy") ?? "") &&
+  cluster.members.toSorted().join(" ") === form.getAll("members").toSorted().join(" ");
+
+const hasOpenedSession = async (
+  { registry, sessions }: Pick<Deps, "registry" | "sessions">,
+  { id: clusterId, year }: Cluster,
+): Promise<boolean> => {
+  const seasons = (await registry.listSeasons()).filter((season) => season.year === year);
+  const sessionsBySeason = await mapInBatches(seasons, ({ id: seasonId }) =>
+    sessions.listByBody({ seasonId, body: "cluster", clusterId }, () => false),
+  );
+  return sessionsBySeason.some(({ openings }) => openings > 0);
+};
+
+const toLogFacts = ({ name, year, members, leader, deputy }: Cluster) => ({
+  name: `${name}, ${year}`,
+  members: members.join(" "),
+  leader,
+  ...(deputy !== undefined && { deputy }),
+});
+
+/** Loads a cluster for the given year, falling back to the previous year. */
+const findLatestCluster = async (
+  { registry }: Pick<Deps, "registry">,
+  id: string,
+  year: number,
+): Promise<Cluster | undefined> =>
+  (await registry.findCluster(id, year)) ?? registry.findCluster(id, year - 1);
+
+export const handler = page({
+  name: "edit-cluster",
+  for: audiences.desk,
+  run: inject(dependencies, editCluster),
+});

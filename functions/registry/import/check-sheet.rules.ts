@@ -1,0 +1,258 @@
+import { Person, type Organisation, type PersonRole } from "../../../schemas/registry/registry.ts";
+import type {
+  RegistryImportCounts,
+  UnitWithOfficers,
+} from "../../../schemas/registry/registry-sheet.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
+import { isEditableOrganisation, withNewName } from "../organisations/organisation.rules.ts";
+import {
+  isRegistrationNumber,
+  matchUnits,
+  rankDuplicateUnits,
+} from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
+import {
+  splitCellList,
+  parseMonthFirst,
+  parseSheetDate,
+  type SheetColumn,
+  type SheetProblem,
+  type SheetRow,
+  type InvalidSheetCell,
+} from "./read-sheet.rules.ts";
+import { type RegistrySnapshot, buildLookups, nameKey, numberKey } from "./sheet-lookups.rules.ts";
+import { isPrintable } from "../../../schemas/values/printable.ts";
+
+type NewOfficer = { readonly person: Person; readonly role: PersonRole };
+
+export type RowChange = {
+  readonly row: SheetRow;
+  readonly organisation: Organisation;
+  readonly effect: "added" | "corrected" | "ended" | "unchanged";
+  /** The name of another unit that differs only in accents, if no number tells the two apart. */
+  readonly resembles: string | undefined;
+  /** New officers. `people` lists those who are not yet in the registry. */
+  readonly officers: readonly NewOfficer[];
+  readonly people: readonly Person[];
+  /** The cell with the last day of activity, for error reports. */
+  readonly until: Omit<InvalidSheetCell, "problem">;
+};
+
+/**
+ * Validates the rows of a cooperatives spreadsheet against the registry. Returns the invalid cells
+ * and the valid rows' changes; the caller must apply none if any cell is invalid.
+ */
+export const validateSheet = (rows: readonly SheetRow[], snapshot: RegistrySnapshot) => {
+  const invalidCells: InvalidSheetCell[] = [];
+  const context = {
+    known: snapshot,
+    ...buildLookups(rows, snapshot),
+    newPeople: new Map<string, Person>(),
+  };
+  // One date such as 12/31/2026 makes 01/02/2027 in the same sheet ambiguous.
+  const hasMonthFirst = rows.some(
+    ({ until }) => until !== "" && !parseSheetDate(until) && parseMonthFirst(until) !== undefined,
+  );
+  const changes = rows.flatMap((row) => {
+    const rowErrors: InvalidSheetCell[] = [];
+    const change = validateRow(row, context, (column, problem) => {
+      rowErrors.push({ cell: row.at(column), found: row[column], problem });
+    });
+    if (hasMonthFirst && parseSheetDate(row.until) && parseMonthFirst(row.until))
+      rowErrors.push({ cell: row.at("until"), found: row.until, problem: "until-order" });
+    invalidCells.push(
+      ...rowErrors.toSorted((a, b) => a.cell.length - b.cell.length || (a.cell < b.cell ? -1 : 1)),
+    );
+    return rowErrors.length === 0 ? [change] : [];
+  });
+  return { wrong: invalidCells, changes };
+};
+
+/** Counts a spreadsheet's row changes by kind, and its new officers. */
+export const countSheetChanges = (changes: readonly RowChange[]): RegistryImportCounts => {
+  const count = (effect: RowChange["effect"]) =>
+    changes.filter((change) => change.effect === effect).length;
+  return {
+    added: count("added"),
+    corrected: count("corrected"),
+    ended: count("ended"),
+    unchanged: count("unchanged"),
+    officers: changes.reduce((sum, { officers }) => sum + officers.length, 0),
+  };
+};
+
+type ValidationContext = ReturnType<typeof buildLookups> & {
+  readonly known: RegistrySnapshot;
+  readonly newPeople: Map<string, Person>;
+};
+type ReportError = (column: SheetColumn, problem: SheetProblem) => void;
+
+const validateRow = (row: SheetRow, context: ValidationContext, report: ReportError): RowChange => {
+  const { byId, idsSeen, known } = context;
+  const { today } = known;
+  const before = byId.get(row.id)?.organisation;
+  if (row.id !== "" && !(before && isEditableOrganisation(before))) report("id", "id");
+  else if (idsSeen.has(row.id)) report("id", "id-twice");
+  if (row.id !== "") idsSeen.add(row.id);
+
+  const kind = context.parseKind(row.kind);
+  const province = context.parseProvince(row.province);
+  if (before && row.kind !== "" && kind !== before.kind) report("kind", "kind-fixed");
+  if (before && row.province !== "" && province !== before.province)
+    report("province", "province-fixed");
+  if (row.id === "" && !kind) report("kind", "kind");
+  if (row.id === "" && !province) report("province", "province");
+  const name = row.name === "" ? (before?.name ?? "") : row.name;
+  if (name.length < 3 || name.length > 200) report("name", "name");
+  if (row.number !== "" && !isRegistrationNumber(row.number)) report("number", "number");
+  if (row.place.length > 200) report("place", "place");
+  for (const column of ["name", "place", "officers"] as const)
+    if (!isPrintable(row[column])) report(column, "unprintable");
+  const until = row.until === "" ? before?.until : parseSheetDate(row.until);
+  if (row.until !== "" && until === undefined) report("until", "until");
+  if (until !== undefined && until < (before?.from ?? today)) report("until", "until-early");
+
+  // Fall back to placeholders for invalid cells, so that the rest of the row is still validated.
+  const facts = {
+    name,
+    kind: before?.kind ?? kind ?? "cooperative",
+    province: before?.province ?? province ?? row.province,
+  };
+  const registrationNumber = preferStoredNumber(row.number, before);
+  const { duplicate, resembles } = checkDuplicates(
+    { ...facts, registrationNumber },
+    { before, context, report },
+  );
+  // A row without an id that matches an existing unit exactly was uploaded before.
+  const existing = before ?? duplicate?.unit;
+  const place = row.place === "" ? existing?.place : row.place;
+  const number = preferStoredNumber(row.number, existing);
+  const organisation: Organisation = {
+    ...(existing ?? { from: today, predecessors: [], sample: false }),
+    id: existing?.id ?? known.nextUnitId(),
+    ...facts,
+    ...(existing && withNewName(existing, name)),
+    ...(number !== undefined && { registrationNumber: number }),
+    ...(place !== undefined && { place }),
+    ...(until !== undefined && { until }),
+  };
+  const unit = existing && byId.get(existing.id);
+  const { people, officers } = validateOfficers(row, { organisation, unit, context, report });
+  const effect = !existing ? "added" : classifyChange(existing, organisation, officers.length > 0);
+  if (duplicate && !before && effect !== "unchanged") report(duplicate.by, `${duplicate.by}-taken`);
+  return {
+    row,
+    organisation,
+    effect,
+    resembles,
+    people,
+    officers,
+    until: { cell: row.at("until"), found: row.until },
+  };
+};
+
+/** Keeps a unit's number if the cell is empty, or has only lost the leading zeros. */
+const preferStoredNumber = (cell: string, unit: Organisation | undefined): string | undefined => {
+  const stored = unit?.registrationNumber;
+  return cell === "" || stored?.replaceAll(/^0+|[ .-]/gu, "") === cell ? stored : cell;
+};
+
+const classifyChange = (before: Organisation, now: Organisation, hasOfficers: boolean) => {
+  if (before.until !== now.until) return "ended";
+  const facts = ["name", "registrationNumber", "place"] as const;
+  return hasOfficers || facts.some((fact) => before[fact] !== now[fact])
+    ? "corrected"
+    : "unchanged";
+};
+
+type DuplicateCheckOptions = {
+  readonly before: Organisation | undefined;
+  readonly context: ValidationContext;
+  readonly report: ReportError;
+};
+
+/**
+ * Rejects a number that an earlier row or another unit has, and a name that no number tells from
+ * another unit's. For a row without an id, `duplicate` is the existing unit that it may refer to.
+ * `resembles` is the name of a unit that differs only in accents.
+ */
+const checkDuplicates = (
+  candidate: Pick<Organisation, "name" | "province" | "registrationNumber">,
+  { before, context, report }: DuplicateCheckOptions,
+) => {
+  const { byName, byNumber, namesSeen, numbersSeen, idsInSheet } = context;
+  const { name, province, registrationNumber } = candidate;
+  const number = registrationNumber === undefined ? "" : numberKey(province, registrationNumber);
+  const key = nameKey(province, name);
+  const earlierRows = namesSeen.get(key) ?? [];
+  // Registered namesakes were told apart when they were added.
+  const isRegistered = before?.name === name && before.registrationNumber === registrationNumber;
+  const rivals = earlierRows.filter((row) => !(isRegistered && row.isRegistered));
+  const isNameTwice = rivals.some((row) => matchUnits(row, candidate) === "name");
+  const isNumberTwice = numbersSeen.has(number);
+  if (isNameTwice) report("name", "name-twice");
+  if (isNumberTwice) report("number", "number-twice");
+  earlierRows.push({ ...candidate, isRegistered });
+  namesSeen.set(key, earlierRows);
+  if (number !== "") numbersSeen.add(number);
+  if (isRegistered || isNameTwice || isNumberTwice) return {};
+
+  // A unit that has a row of its own is compared as that row describes it.
+  const units = [byNumber.get(number) ?? [], byName.get(key) ?? []]
+    .flat()
+    .filter(({ id }) => !idsInSheet.has(id));
+  const [match, second] = rankDuplicateUnits(units, candidate);
+  if (!match || match.by === "letters") {
+    const similar = match?.unit ?? rivals.find((row) => matchUnits(row, candidate) === "letters");
+    return { resembles: similar?.name };
+  }
+  const isAmbiguous = match.by === "name" && second?.by === "name";
+  if (!before && !isAmbiguous) return { duplicate: { by: match.by, unit: match.unit } };
+  report(match.by, `${match.by}-taken`);
+  return {};
+};
+
+const maxOfficers = 10;
+
+type OfficerCheckOptions = {
+  readonly organisation: Organisation;
+  readonly unit: UnitWithOfficers | undefined;
+  readonly context: ValidationContext;
+  readonly report: ReportError;
+};
+
+/** Validates a row's officers and returns the new ones. A spreadsheet never removes an officer. */
+const validateOfficers = (
+  row: SheetRow,
+  { organisation, unit, context, report }: OfficerCheckOptions,
+) => {
+  const { known, newPeople } = context;
+  const names = splitCellList(row.officers);
+  const emails = splitCellList(row.emails).map((email) => email.toLowerCase());
+  const people: Person[] = [];
+  const officers: NewOfficer[] = [];
+  const hasInvalidNames =
+    names.length !== emails.length || names.some(({ length }) => length > 120);
+  if (hasInvalidNames || names.length > maxOfficers) report("officers", "officers");
+  else
+    for (const [index, name] of names.entries()) {
+      const { data: email } = Person.shape.email.safeParse(emails[index]);
+      if (email === undefined) {
+        report("emails", "email");
+        continue;
+      }
+      const existingPerson = known.people.get(email);
+      const person = existingPerson ??
+        newPeople.get(email) ?? { id: known.personId(), name, email };
+      if (person.name !== name && normaliseForSearch(person.name) !== normaliseForSearch(name))
+        report("emails", existingPerson ? "email-other" : "email-twice");
+      if (!existingPerson && !newPeople.has(email)) people.push(person);
+      newPeople.set(email, person);
+      const isOfficer = unit?.officers.some(({ id }) => id === person.id) === true;
+      if (isOfficer || officers.some((officer) => officer.person.id === person.id)) continue;
+      if (known.officeHolderIds.has(person.id)) report("emails", "email-judges");
+      const seat = { role: "officer" as const, organisationId: organisation.id };
+      const role = { ...seat, personId: person.id, from: known.today, givenBy: [known.by] };
+      officers.push({ person, role });
+    }
+  return { people, officers };
+};

@@ -1,0 +1,86 @@
+import { Id } from "../../../schemas/primitives.ts";
+import type { RegistryImport } from "../../../schemas/registry/registry-sheet.ts";
+import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { managerActor, loadManagedProvinces } from "../organisations/managed-provinces.ts";
+import { hasBlocVotedSince } from "./check-sheet-blocs.ts";
+import { commitSheetForm } from "./commit-form.rules.ts";
+import { CommitSheetPage, SheetProgressPage } from "./commit-sheet.page.tsx";
+
+/**
+ * Time that one request spends writing. The user then sees the progress, and the next request
+ * continues.
+ */
+const writeBudgetSeconds = 15;
+
+const dependencies = [
+  providers.clock,
+  providers.registry,
+  providers.registrySheets,
+  providers.sessions,
+];
+
+/**
+ * Previews a validated spreadsheet import and commits all of it at once. The rows are then written
+ * by this page, the next registry change or the sweep, whichever comes first, so a partial import
+ * is never visible for long.
+ */
+export async function commitSheet(
+  deps: DepsFrom<typeof dependencies>,
+  request: SignedInRequest,
+): Promise<Reply> {
+  const { pageContext, viewer, params, path } = request;
+  const { registrySheets } = deps;
+  const provinces = await loadManagedProvinces(deps, viewer);
+  const { data: id = "" } = Id.safeParse(params["sheet"]);
+  const sheet = id === "" ? undefined : await registrySheets.find(id);
+  const isOwn = sheet?.by === viewer.person.id;
+  if (!isOwn || !sheet.provinces.every((province) => provinces.includes(province)))
+    throw new NotFound("Spreadsheet import was not found or does not belong to the viewer");
+  if (sheet.state === "counted") {
+    const progress = await registrySheets.resumeImport(writeBudgetSeconds, sheet.id);
+    if (progress === 1) return htmlReply(pageContext, CommitSheetPage, { sheet });
+    const reply = await htmlReply(pageContext, SheetProgressPage, { progress });
+    return { ...reply, headers: { ...reply.headers, refresh: "1" } };
+  }
+  return serveForm(request, {
+    form: commitSheetForm(pageContext.language),
+    render: (state) => CommitSheetPage({ sheet, form: state }),
+    save: async ({ reason }) => {
+      try {
+        if (await hasBlocVotedSince(deps, sheet))
+          throw new IllegalMove(`A bloc of import ${sheet.id} has begun to vote`);
+        await registrySheets.commit(sheet, {
+          kind: "listed",
+          actor: managerActor(viewer),
+          facts: { ...toLogFacts(sheet), reason },
+        });
+      } catch (error) {
+        if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
+        // After a double click, the first request has already committed it.
+        const current = await registrySheets.find(id);
+        if (current?.state !== "counted")
+          return htmlReply(pageContext, CommitSheetPage, { sheet, stale: true }, 409);
+      }
+      return path;
+    },
+  });
+}
+
+const toLogFacts = ({ id, provinces, counts, blocs }: RegistryImport) => ({
+  ...(blocs && { blocs: String(blocs.length) }),
+  sheet: id,
+  provinces: provinces.join(", "),
+  ...Object.fromEntries(Object.entries(counts).map(([name, count]) => [name, String(count)])),
+});
+
+export const handler = page({
+  name: "commit-sheet",
+  for: audiences.provinceManagers,
+  run: inject(dependencies, commitSheet),
+});

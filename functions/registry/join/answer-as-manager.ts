@@ -1,0 +1,41 @@
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import type { Reply } from "../../platform/reply.ts";
+import { loadManagedProvinces } from "../organisations/managed-provinces.ts";
+import { answerJoinRequest } from "./answer-request.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
+/** Lets a signed-in manager of the province view and answer a cooperative's join request. */
+export async function answerJoinRequestAsManager(
+  deps: DepsFrom<typeof dependencies>,
+  request: SignedInRequest,
+): Promise<Reply> {
+  const { viewer, params } = request;
+  const [provinces, unit] = await Promise.all([
+    loadManagedProvinces(deps, viewer),
+    deps.registry.findOrganisation(params["organisation"] ?? ""),
+  ]);
+  const seat = findDeskSeat(viewer) ?? findViewerSeat(viewer, ["reviewer"]);
+  if (!seat || !unit || !provinces.includes(unit.province))
+    throw new NotFound("Unit was not found in a province that the viewer manages");
+  return answerJoinRequest(deps, request, unit, { person: viewer.person, seat });
+}
+
+export const handler = page({
+  name: "answer-as-manager",
+  for: audiences.provinceManagers,
+  prefetch: ({ params: { organisation = "" } }) =>
+    providers.registry.get().findOrganisation(organisation),
+  run: inject(dependencies, answerJoinRequestAsManager),
+});

@@ -1,0 +1,248 @@
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Organisation, Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import { officerJoinedEmail, joinAnsweredEmail } from "./joining.mails.ts";
+import { completeUnitJoin } from "./complete-unit-join.ts";
+import type { PageRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { reportFailure } from "../../platform/report-failure.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { listDuplicateUnits } from "../organisations/duplicate-units.ts";
+import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
+import { toFormInput, withErrors, withoutConsent } from "../../platform/forms/form.rules.ts";
+import { admitMessages } from "./admit.messages.ts";
+import {
+  applyUnitCorrections,
+  confirmJoinForm,
+  refuseJoinForm,
+  type UnitDetails,
+} from "./admit.rules.ts";
+import { JoinRequestPage, JoinRequestOutcomePage, type JoinRequestView } from "./admit.page.tsx";
+
+type AnswerJoinRequestDeps = Pick<
+  Deps,
+  "clock" | "mailer" | "nominations" | "publicUrl" | "registry"
+>;
+
+/** The manager who answers, and the seat they act in. */
+type Manager = { readonly person: Person; readonly seat: Parameters<typeof actorFromSeat>[0] };
+
+type JoinAnswer = NonNullable<JoinRequestView["joining"]["answer"]>;
+
+/**
+ * Shows a cooperative's join request and records the first answer from a manager of its province.
+ * If the cooperative is already registered, no duplicate is created: the applicant becomes an
+ * officer of the existing unit.
+ */
+export async function answerJoinRequest(
+  deps: AnswerJoinRequestDeps,
+  { pageContext, method, form }: Pick<PageRequest, "pageContext" | "method" | "form">,
+  unit: Organisation | undefined,
+  manager: Manager | undefined,
+): Promise<Reply> {
+  const applicant = unit?.joining && (await deps.registry.findPerson(unit.joining.personId));
+  if (!unit?.joining || !applicant)
+    throw new NotFound("Join request or its applicant was not found");
+  const view: JoinRequestView = { unit, joining: unit.joining, applicant };
+  const redirect = seeOther(pageContext.path);
+  if (unit.joining.answer || !manager || mayBeSamePerson(applicant, manager.person)) {
+    return method === "POST" ? redirect : htmlReply(pageContext, JoinRequestOutcomePage, view);
+  }
+  const { language } = pageContext;
+  const verdict = form.getAll("answer").join();
+  if (!["", "confirmed", "refused"].includes(verdict))
+    throw new InvalidInput("Field `answer` must be `confirmed` or `refused`");
+  const stored = {
+    name: unit.name,
+    registrationNumber: unit.registrationNumber,
+    place: unit.place,
+  };
+  const isConfirming = method === "POST" && verdict !== "refused";
+  // The refusal form, submitted without its button, has none of the unit's details.
+  const posted = verdict === "" && !form.has("name") ? toFormInput(stored) : form;
+  const confirmation = isConfirming ? confirmJoinForm(language).parse(posted, stored) : undefined;
+  const refusal = verdict === "refused" ? refuseJoinForm(language).parse(form) : undefined;
+  const details = confirmation?.values;
+  const { duplicate, matchedBy, officers } = await findDuplicate(
+    deps,
+    applyUnitCorrections(unit, details ?? stored),
+  );
+  const { version } = unit.joining;
+  const seenState = `${version} ${duplicate?.id ?? ""}`;
+  const pageProps = {
+    ...view,
+    seenState,
+    form: confirmation ?? confirmJoinForm(language).edit(stored),
+    refusalForm: refusal ?? refuseJoinForm(language).blank({ reason: form.get("reason") ?? "" }),
+    duplicate,
+    matchedBy,
+    officers: officers.map(({ name }) => name),
+  };
+  if (!details && !refusal?.values)
+    return htmlReply(
+      pageContext,
+      JoinRequestPage,
+      pageProps,
+      (confirmation ?? refusal)?.status ?? 200,
+    );
+  if (details && duplicate && !isEditableOrganisation(duplicate)) {
+    const refused = withErrors(pageProps.form, { name: admitMessages[language].errors.alliance });
+    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: refused }, 422);
+  }
+  // The page invites the manager to change the name, after which the duplicate it showed no
+  // longer matches. That is not a conflict.
+  const shownDuplicate = duplicate ?? (await findDuplicate(deps, unit)).duplicate;
+  const acceptedStates = [seenState, `${version} ${shownDuplicate?.id ?? ""}`];
+  if (details && !acceptedStates.includes(form.get("seen") ?? "")) {
+    const unticked = withoutConsent(pageProps.form);
+    return htmlReply(
+      pageContext,
+      JoinRequestPage,
+      { ...pageProps, form: unticked, changed: true },
+      409,
+    );
+  }
+  if (details && matchedBy === "letters" && details.identity === undefined) {
+    const { identity } = admitMessages[language].errors;
+    const asked = withErrors(pageProps.form, { identity });
+    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: asked }, 422);
+  }
+  const isDistinct = matchedBy !== "number" && details?.identity === "distinct";
+  try {
+    if (refusal?.values) await refuseRequest(deps, view, refusal.values.reason, manager);
+    if (details)
+      await confirmRequest(deps, view, details, {
+        manager,
+        duplicate: isDistinct ? undefined : duplicate,
+        officers,
+      });
+  } catch (error) {
+    // Another manager answered concurrently; the redirect shows the recorded answer.
+    if (!(error instanceof StaleWrite)) throw error;
+  }
+  return redirect;
+}
+
+/** Finds the existing unit that a request most likely duplicates, and that unit's officers. */
+const findDuplicate = async (deps: AnswerJoinRequestDeps, unit: Organisation) => {
+  const today = toLocalDate(deps.clock.now());
+  const [match] = await listDuplicateUnits(deps, unit, today);
+  const holders = match
+    ? await deps.registry.listSeatHolders({ role: "officer", organisationId: match.unit.id }, today)
+    : [];
+  return {
+    duplicate: match?.unit,
+    matchedBy: match?.by,
+    officers: holders.map(({ person }) => person),
+  };
+};
+
+/** Returns the next version of a join request, with the answer added. */
+const withAnswer = (
+  { unit, joining, applicant }: JoinRequestView,
+  answer: Omit<JoinAnswer, "at" | "by">,
+  { person: { id: personId, name } }: Manager,
+  at: string,
+) => {
+  const next = {
+    ...joining,
+    version: joining.version + 1,
+    answer: { ...answer, by: { personId, name }, at },
+  };
+  return { unit: { ...unit, joining: next }, joining: next, asker: applicant };
+};
+
+const refuseRequest = async (
+  deps: AnswerJoinRequestDeps,
+  view: JoinRequestView,
+  reason: string,
+  manager: Manager,
+) => {
+  const answer = { given: "refused", reason, settled: true } as const;
+  const answeredRequest = withAnswer(view, answer, manager, deps.clock.now());
+  const mails = buildApplicantMails(deps, answeredRequest);
+  await deps.registry.saveJoinRequest(answeredRequest.unit, { mails });
+  await deps.mailer.sendQueued(...mails);
+};
+
+type ConfirmOptions = {
+  readonly manager: Manager;
+  readonly duplicate: Organisation | undefined;
+  readonly officers: readonly Person[];
+};
+
+const confirmRequest = async (
+  deps: AnswerJoinRequestDeps,
+  view: JoinRequestView,
+  details: UnitDetails,
+  { manager, duplicate, officers }: ConfirmOptions,
+) => {
+  const at = deps.clock.now();
+  const { applicant } = view;
+  const answer = {
+    given: "confirmed",
+    settled: false,
+    ...(duplicate && { knownAs: duplicate.id }),
+  } as const;
+  const corrected = {
+    ...view,
+    unit: duplicate ? view.unit : applyUnitCorrections(view.unit, details),
+  };
+  const answeredRequest = withAnswer(corrected, answer, manager, at);
+  const admitted = { ...answeredRequest, unit: duplicate ?? answeredRequest.unit };
+  const seat = { role: "officer", organisationId: admitted.unit.id } as const;
+  const role: PersonRole = {
+    ...seat,
+    personId: applicant.id,
+    from: toLocalDate(at),
+    givenBy: [manager.person.id],
+  };
+  // In a new unit, the applicant is already the officer.
+  const needsOfficerRole =
+    duplicate !== undefined && !officers.some(({ id }) => id === applicant.id);
+  const existingOfficers = needsOfficerRole ? officers : [];
+  const mails = [
+    ...buildApplicantMails(deps, admitted),
+    ...existingOfficers.map((officer) =>
+      officerJoinedEmail(admitted, officer, manager.person.name),
+    ),
+  ];
+  const { name, id } = admitted.unit;
+  await deps.registry.saveEdit(
+    { roles: needsOfficerRole ? [role] : [] },
+    {
+      kind: duplicate ? "appointed" : "added",
+      actor: actorFromSeat(manager.seat),
+      answeredRequest: answeredRequest.unit,
+      facts: {
+        name,
+        organisation: id,
+        role: seat.role,
+        to: applicant.id,
+        toName: applicant.name,
+        email: applicant.email,
+      },
+      mails,
+    },
+  );
+  await deps.mailer.sendQueued(...mails);
+  // The answer is already stored; the sweep retries anything that fails here.
+  await completeUnitJoin(deps, answeredRequest.unit).catch((error: unknown) => {
+    reportFailure(error, {
+      metric: "FollowUpFailures",
+      operation: "Complete join request",
+      recordId: answeredRequest.unit.id,
+    });
+  });
+};
+
+const buildApplicantMails = (
+  { publicUrl }: AnswerJoinRequestDeps,
+  answeredRequest: Parameters<typeof joinAnsweredEmail>[0],
+): Mail[] => {
+  const mail = joinAnsweredEmail(answeredRequest, publicUrl);
+  return mail ? [mail] : [];
+};

@@ -1,0 +1,131 @@
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { registryMessages } from "../registry.messages.ts";
+import { reasonField } from "../reason-field.rules.ts";
+import { registrationNumberField } from "./registration-number-field.rules.ts";
+import { organisationMessages } from "./organisations.messages.ts";
+
+/**
+ * Organisation kinds that can be added and edited in the web UI. Alliances come from the registry
+ * file.
+ */
+export const editableOrganisationKinds = [
+  "cooperative",
+  "cooperative-union",
+  "credit-fund",
+] as const;
+
+/** Returns whether an organisation is of a kind that can be edited in the web UI. */
+export const isEditableOrganisation = ({ kind }: Pick<Organisation, "kind">): boolean =>
+  editableOrganisationKinds.some((candidate) => candidate === kind);
+
+/**
+ * Returns an organisation's name fields after a rename, with its former names in `calledBefore`.
+ */
+export const withNewName = (
+  { name: previousName, calledBefore = [] }: Pick<Organisation, "calledBefore" | "name">,
+  name: string,
+): Pick<Organisation, "calledBefore" | "name"> => {
+  const formerNames = [...new Set([...calledBefore, previousName])].filter(
+    (candidate) => candidate !== name,
+  );
+  return { name, ...(formerNames.length > 0 && { calledBefore: formerNames }) };
+};
+
+/**
+ * The form that adds a unit, or corrects or ends an existing one. The kind and province of an
+ * existing unit cannot change. `heir` names the successor.
+ */
+export const organisationForm = (
+  language: Language,
+  provinces: readonly string[],
+  existing: Organisation | undefined,
+) => {
+  const messages = organisationMessages[language];
+  const isNew = existing === undefined;
+  return defineForm(
+    language,
+    {
+      kind: field.when(
+        isNew,
+        field.choice({
+          label: messages.kind,
+          error: messages.errors.kind,
+          options: editableOrganisationKinds.map((value) => ({
+            value,
+            label: registryMessages[language].kinds[value],
+          })),
+        }),
+      ),
+      name: field.line({
+        label: messages.name,
+        hint: messages.nameHint,
+        error: messages.errors.name,
+        minChars: 3,
+        maxChars: 200,
+      }),
+      registrationNumber: field.optional(
+        registrationNumberField({
+          label: messages.registrationNumber,
+          hint: messages.registrationNumberHint,
+          error: messages.errors.registrationNumber,
+        }),
+      ),
+      province: field.when(
+        isNew,
+        field.choice({
+          label: messages.province,
+          error: messages.errors.province,
+          as: "select",
+          options: provinces.map((value) => ({ value, label: value })),
+        }),
+      ),
+      place: field.optional(
+        field.line({ label: messages.place, hint: messages.placeHint, maxChars: 200 }),
+      ),
+      distinct: field.checkbox({ label: messages.distinct, hint: messages.distinctHint }),
+      until: field.when(
+        !isNew,
+        field.optional(field.date({ label: messages.until, hint: messages.untilHint })),
+      ),
+      heir: field.when(
+        !isNew,
+        field.optional(
+          field.note({ label: messages.successor, hint: messages.successorHint, maxChars: 200 }),
+        ),
+      ),
+      reason: field.when(
+        !isNew,
+        reasonField({
+          label: messages.reason,
+          hint: messages.reasonHint,
+          error: messages.errors.reason,
+        }),
+      ),
+    },
+    ({ until }) => ({
+      until: existing && until !== undefined && until < existing.from && messages.errors.until,
+    }),
+  );
+};
+
+export const toOrganisationDetails = (
+  {
+    kind = "cooperative",
+    province = "",
+    name,
+    place,
+    until,
+    registrationNumber,
+  }: ValuesOf<typeof organisationForm>,
+  existing: Organisation | undefined,
+): Pick<Organisation, "kind" | "name" | "place" | "province" | "registrationNumber" | "until"> => ({
+  kind: existing?.kind ?? kind,
+  name,
+  province: existing?.province ?? province,
+  ...(place !== undefined && { place }),
+  ...(until !== undefined && { until }),
+  ...(registrationNumber !== undefined && { registrationNumber }),
+});

@@ -1,0 +1,198 @@
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import * as providers from "../../adapters/providers.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { Forbidden, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import type { Reply } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
+import { followUpOnCorrection, saveCorrection } from "./correct-record.ts";
+import { loadManagedOrganisation } from "../organisations/managed-provinces.ts";
+import { proposeChange } from "../second-approval/propose-change.ts";
+import { needsSecondApproval, findSecondApprovers } from "../second-approval/second-approval.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
+import { CorrectPersonPage } from "./correct.page.tsx";
+import { correctPersonMessages } from "./correct.messages.ts";
+import { correctionForm } from "./correct.rules.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.hasher,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+  providers.sessions,
+  providers.taskSources,
+];
+
+type CorrectPersonDeps = DepsFrom<typeof dependencies>;
+
+/**
+ * Corrects a person's name or email address. Access to the mailbox is enough to sign or vote, so
+ * for holders of such roles the change needs a second approval, once an approver exists.
+ */
+export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, viewer, params, form } = request;
+  return retryOnConflict(async () => {
+    const { registry } = deps;
+    const id = params["person"] ?? "";
+    const [person, seats, { version }] = await Promise.all([
+      registry.findPerson(id),
+      registry.listCurrentAndFutureSeats(id, toLocalDate(deps.clock.now())),
+      deps.seatChanges.getLogHead(),
+    ]);
+    if (!person) throw new NotFound(`Person ${id} was not found`);
+    const [actingSeat, guarded] = await Promise.all([
+      requireManagerSeat(deps, viewer, seats),
+      findGuardedSeat(deps, viewer, person, seats),
+    ]);
+    const pageProps = {
+      seats,
+      name: person.name,
+      approvers: guarded?.approvers ?? [],
+      values: {
+        was: form.get("was") ?? person.email,
+        shown: form.get("shown") ?? String(version),
+      },
+    };
+    const { firstName, errors } = correctPersonMessages[pageContext.language];
+    // The first administrator's name is their email address until they enter one.
+    const unnamed = person.name === person.email;
+    const stored = {
+      name: unnamed ? "" : person.name,
+      email: person.email,
+      phone: person.phone ?? "",
+    };
+    return serveForm(request, {
+      form: correctionForm(pageContext.language),
+      stored,
+      defaults: { reason: unnamed ? firstName : "" },
+      render: (state) => CorrectPersonPage({ ...pageProps, form: state }),
+      save: async ({ name, email, reason, phone = "" }) => {
+        const corrected = { id: person.id, name, email };
+        const emailOwner = await registry.findPersonByEmail(corrected.email);
+        if (emailOwner && emailOwner.id !== person.id) return { errors: { email: errors.taken } };
+
+        // Clients of earlier releases send no phone field.
+        const savePhone = async () => {
+          if (form.has("phone") && phone !== stored.phone) await registry.savePhone(id, phone);
+        };
+        const isUnchanged = corrected.name === person.name && corrected.email === person.email;
+        if (guarded && !isUnchanged) {
+          const proposed = await proposeChange(deps, {
+            by: { person: viewer.person, seat: actingSeat },
+            seat: guarded.seat,
+            leaving: person,
+            next: corrected,
+            signsAs: undefined,
+            reason,
+            formVersion: pageProps.values.shown,
+            corrects: { name: person.name, email: person.email },
+          });
+          if (proposed.outcome !== "proposed") return { errors: { email: errors.nobody } };
+          await savePhone();
+          return `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`;
+        }
+        const isOwn = person.id === viewer.person.id;
+        if (isOwn && corrected.email !== person.email) return { errors: { email: errors.own } };
+        const idempotencyParts = [corrected, pageProps.values.was, reason, pageProps.values.shown];
+        const correction = {
+          was: isUnchanged ? { ...person, email: pageProps.values.was } : person,
+          now: corrected,
+          reason,
+          by: viewer.person.name,
+          occasion: deps.hasher(JSON.stringify(idempotencyParts)).slice(0, 16),
+        };
+        // A resubmitted form skips the write and only repeats the follow-up.
+        if (!isUnchanged) {
+          const precondition = async () => {
+            await assertUnchanged(person, () => registry.findPerson(id))();
+            await assertUnguarded(deps, viewer, person);
+          };
+          await saveCorrection(deps, correction, {
+            actor: actorFromSeat(actingSeat),
+            precondition,
+          });
+        }
+        await savePhone();
+        await followUpOnCorrection(deps, correction);
+        return findDeskSeat(viewer)
+          ? `${routes.registry()}?said=corrected`
+          : `${routes.registryOrganisation(seats[0]?.organisationId ?? "")}?said=kept`;
+      },
+    });
+  });
+}
+
+/**
+ * Returns the seat that authorises the viewer to correct a person, or throws. An administrator may
+ * correct anyone; the desk and reviewers only officers of the units they manage.
+ */
+const requireManagerSeat = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  viewer: Viewer,
+  seats: readonly PersonRole[],
+): Promise<PersonRole> => {
+  const administrator = findViewerSeat(viewer, ["administrator"]);
+  if (administrator) return administrator;
+  const managerSeat = findViewerSeat(viewer, ["desk", "reviewer"]);
+  if (!managerSeat || seats.length === 0 || seats.some(({ role }) => role !== "officer"))
+    throw new Forbidden("Only an administrator may correct this person");
+  for (const { organisationId } of seats)
+    await loadManagedOrganisation(deps, viewer, organisationId);
+  return managerSeat;
+};
+
+/** Stops a correction without approval when the person has gained a guarded seat during the request. */
+const assertUnguarded = async (
+  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
+  viewer: Viewer,
+  person: Person,
+): Promise<void> => {
+  const seats = await deps.registry.listCurrentAndFutureSeats(
+    person.id,
+    toLocalDate(deps.clock.now()),
+  );
+  if (await findGuardedSeat(deps, viewer, person, seats))
+    throw new StaleWrite(`The seats of ${person.id} changed during the correction`);
+};
+
+/**
+ * Finds the person's first seat whose changes need a second approval, and the names of the possible
+ * approvers.
+ */
+const findGuardedSeat = async (
+  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
+  { person: { id: personId, name, email } }: Viewer,
+  corrects: Person,
+  seats: readonly PersonRole[],
+): Promise<{ readonly seat: PersonRole; readonly approvers: readonly string[] } | undefined> => {
+  const seat = seats.find(({ role }) => isDecidingRole(role)) ?? seats.find(isGuardedSeat);
+  if (!seat) return undefined;
+  const by = { personId, name, email };
+  const [needsApproval, approvers] = await Promise.all([
+    needsSecondApproval(deps, seat, { id: personId }),
+    findSecondApprovers(deps, { seat, by, from: corrects.id, corrects }),
+  ]);
+  return needsApproval ? { seat, approvers: approvers.map(holderName) } : undefined;
+};
+
+const holderName = ({ person }: SeatHolder): string => person.name;
+
+export const handler = page({
+  name: "correct-person",
+  for: audiences.provinceManagers,
+  run: inject(dependencies, correctPerson),
+});

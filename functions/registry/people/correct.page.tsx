@@ -1,0 +1,57 @@
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import { registryMessages } from "../registry.messages.ts";
+import { correctPersonMessages } from "./correct.messages.ts";
+
+type Props = {
+  /** The name currently in the registry. */
+  readonly name: string;
+  readonly seats: readonly PersonRole[];
+  readonly form: FormState;
+  /**
+   * Hidden fields: the email address and the seat log version at the time the form was rendered.
+   */
+  readonly values: Readonly<Record<string, string>>;
+  /** Names of the possible second approvers; empty if no approval is needed. */
+  readonly approvers: readonly string[];
+};
+
+/** Renders the form that corrects a person's name or email address. Their roles are unaffected. */
+export const CorrectPersonPage = ({ name, seats, form, values, approvers }: Props) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = correctPersonMessages[language];
+  const roles = seats.map(({ role }) => registryMessages[language].roleNames[role]);
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <PageHead title={messages.title} caption={name} lead={messages.lead} />
+      <p>
+        {messages.roles}: {[...new Set(roles)].join("; ")}
+      </p>
+      <ConfirmStep
+        action={pagePathname(pageContext)}
+        submitLabel={approvers.length > 0 ? messages.propose : messages.act}
+        form={form}
+        values={values}
+        back={{
+          href: routes.registryOrganisation(seats[0]?.organisationId ?? ""),
+          label: messages.back,
+        }}
+      >
+        <FormFields form={form} />
+        <p>
+          {approvers.length > 0
+            ? messages.proposalConsequence(approvers.join("; "))
+            : messages.consequence}
+        </p>
+      </ConfirmStep>
+    </Layout>
+  );
+};

@@ -1,0 +1,153 @@
+import { standInMessages } from "../../seats/stand-in/stand-in.messages.ts";
+import type { Passkey } from "../../../../schemas/auth/passkey.ts";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import {
+  passkeyFormAttributes,
+  PasskeyRejectedNotice,
+} from "../../../platform/components/forms/passkey-fields.tsx";
+import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { CsrfField } from "../../../platform/components/forms/field.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { ownPasskeysMessages } from "./passkeys.messages.ts";
+
+type Props = {
+  readonly passkeys: readonly Passkey[];
+  /** WebAuthn challenge for both existing and new passkeys. */
+  readonly challenge: string;
+  readonly notice?: keyof (typeof ownPasskeysMessages)["vi"]["notices"] | undefined;
+  readonly refused?: "proof" | "nobody" | undefined;
+  readonly addForm: FormState;
+  readonly lostForm: FormState;
+};
+
+/**
+ * Renders the user's passkeys, with forms to add one, remove one, or request removal when all are
+ * lost.
+ */
+export const PasskeysPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { passkeys, notice, refused } = props;
+  const messages = ownPasskeysMessages[language];
+  return (
+    <Layout title={messages.title} script="passkey">
+      <FormProblems form={props.addForm} />
+      <FormProblems form={props.lostForm} />
+      {refused === "proof" && <PasskeyRejectedNotice />}
+      {refused === "nobody" && <Notice kind="problem" title={messages.nobody} />}
+      {notice && <Notice kind="done" title={messages.notices[notice]} />}
+      <PageHead title={messages.title} lead={messages.lead} />
+      <section aria-labelledby="own">
+        <h2 id="own">{messages.own}</h2>
+        {passkeys.length === 0 && <p>{messages.none}</p>}
+        {passkeys.length > 1 && <p>{messages.byAnother}</p>}
+        {passkeys.map((passkey) => (
+          <PasskeyItem {...props} passkey={passkey} />
+        ))}
+      </section>
+      <AddForm {...props} />
+      {passkeys.length > 0 && <LostForm {...props} />}
+      <p>
+        <a href={routes.standIn()}>{standInMessages[language].title}</a>
+      </p>
+    </Layout>
+  );
+};
+
+type PasskeyItemProps = Props & { readonly passkey: Passkey };
+
+const PasskeyItem = ({ passkeys, challenge, passkey }: PasskeyItemProps) => {
+  const { language } = usePageContext();
+  const messages = ownPasskeysMessages[language];
+  const others = passkeys.filter(({ id }) => id !== passkey.id);
+  return (
+    <form method="post" action={routes.passkeys()} {...passkeyFormAttributes(language)}>
+      <p>
+        <strong>{passkey.name}</strong>,{" "}
+        {messages.since(formatShortDate(toLocalDate(passkey.addedAt)))}
+      </p>
+      {others.length > 0 && (
+        <>
+          <CsrfField />
+          <input type="hidden" name="id" value={passkey.id} />
+          <PasskeyProofInput challenge={challenge} passkeys={others} />
+          <p role="alert" data-failed></p>
+          <Button kind="secondary" name="act" value="remove">
+            {messages.remove}
+            <span class="hidden"> – {passkey.name}</span>
+          </Button>
+        </>
+      )}
+    </form>
+  );
+};
+
+type PasskeyProofInputProps = Pick<Props, "challenge" | "passkeys">;
+
+const PasskeyProofInput = ({ challenge, passkeys }: PasskeyProofInputProps) => (
+  <input
+    type="hidden"
+    name="proof"
+    data-challenge={challenge}
+    data-allow={passkeys.map(({ id }) => id).join(" ")}
+  />
+);
+
+const AddForm = ({ passkeys, challenge, addForm }: Props) => {
+  const { language, viewer } = usePageContext();
+  const messages = ownPasskeysMessages[language];
+  return (
+    <form
+      class="confirm"
+      method="post"
+      action={routes.passkeys()}
+      {...passkeyFormAttributes(language)}
+    >
+      <h2>{messages.addTitle}</h2>
+      <p>{passkeys.length === 0 ? messages.addMore : messages.addWithOld}</p>
+      <CsrfField />
+      <FormFields form={addForm} />
+      {passkeys.length > 0 && <PasskeyProofInput challenge={challenge} passkeys={passkeys} />}
+      <input
+        type="hidden"
+        name="made"
+        data-challenge={challenge}
+        data-site="Suy Tôn"
+        data-person={viewer?.person.id}
+        data-address={viewer?.person.email}
+        data-exclude={passkeys.map(({ id }) => id).join(" ")}
+      />
+      <noscript>
+        <p>{messages.noScript}</p>
+      </noscript>
+      <p role="alert" data-failed></p>
+      <div class="acts">
+        <Button name="act" value="add">
+          {messages.add}
+        </Button>
+      </div>
+    </form>
+  );
+};
+
+const LostForm = ({ lostForm }: Props) => {
+  const { language } = usePageContext();
+  const messages = ownPasskeysMessages[language];
+  return (
+    <form class="confirm" method="post" action={routes.passkeys()}>
+      <h2>{messages.lostTitle}</h2>
+      <p>{messages.lost}</p>
+      <CsrfField />
+      <FormFields form={lostForm} />
+      <div class="acts">
+        <Button kind="secondary" name="act" value="ask">
+          {messages.ask}
+        </Button>
+      </div>
+    </form>
+  );
+};

@@ -1,0 +1,6 @@
+import type { FieldDefinition, FieldTexts } from "../platform/forms/field-types.rules.ts";
+import { field } from "../platform/forms/field.rules.ts";
+
+/** The reason for a registry change, which goes into the log and into emails. */
+export const reasonField = (texts: FieldTexts): FieldDefinition<string> =>
+  field.note({ ...texts, minChars: 5, maxChars: 500 });

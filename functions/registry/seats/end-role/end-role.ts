@@ -1,0 +1,158 @@
+import { Seat } from "../../../../schemas/registry/registry.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { isGuardedSeat } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { serveForm } from "../../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../../platform/pure/errors.ts";
+import { actorFromSeat, findViewerSeat } from "../../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import { endSeat } from "./end-seat.ts";
+import { loadManagedOrganisation } from "../../organisations/managed-provinces.ts";
+import { proposeChange } from "../../second-approval/propose-change.ts";
+import { needsSecondApproval, findSecondApprovers } from "../../second-approval/second-approval.ts";
+import { EndRolePage } from "./end-role.page.tsx";
+import { endsLastAdministrator } from "./ends-last-administrator.ts";
+import { vacancyAfterLeaving, endRoleForm, holdsStages } from "./end-role.rules.ts";
+import { stallDependencies } from "../../../work/stalls/record-stalls.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+
+const dependencies = [
+  ...stallDependencies,
+  providers.hasher,
+  providers.mailer,
+  providers.publicUrl,
+  providers.seatChanges,
+  providers.taskSources,
+];
+
+const maxDrafts = 20;
+
+/**
+ * Ends a role without a successor. An administrator may end any role, a cooperative's manager only
+ * its officers'. A decision-making or voting role needs a second approval.
+ */
+export async function endRole(
+  deps: DepsFrom<typeof dependencies>,
+  request: SignedInRequest,
+): Promise<Reply> {
+  const { pageContext, viewer, method, params, form } = request;
+  const { registry, clock } = deps;
+  const seatParams = { role: params["role"], organisationId: params["organisation"] };
+  const { data: seat } = Seat.safeParse(seatParams);
+  if (!seat) throw new NotFound("The path does not name a valid seat");
+  const { role, organisationId } = seat;
+  const administrator = findViewerSeat(viewer, ["administrator"]);
+  const managerSeat = role === "officer" ? findViewerSeat(viewer, ["desk", "reviewer"]) : undefined;
+  const actingSeat = administrator ?? managerSeat;
+  if (!actingSeat) throw new Forbidden(`The viewer may not end the role ${role}`);
+  const today = toLocalDate(clock.now());
+  const { person } = viewer;
+  const draftProposal = { seat, by: { ...person, personId: person.id } };
+  const [organisation, organisationHolders, needsApproval, approvers, { version }, held, drafts] =
+    await Promise.all([
+      loadManagedOrganisation(deps, viewer, organisationId),
+      registry.listHoldersByOrganisation(organisationId, today),
+      needsSecondApproval(deps, seat, person),
+      isGuardedSeat(seat) ? findSecondApprovers(deps, draftProposal) : [],
+      deps.seatChanges.getLogHead(),
+      holdsStages(role)
+        ? deps.nominations.listByHolder(seat, undefined, role === "cluster-voter")
+        : undefined,
+      role === "officer" ? deps.taskSources.listOwnDrafts(organisationId, maxDrafts + 1) : [],
+    ]);
+  const holders = organisationHolders.filter((entry) => entry.role.role === role);
+  const people = holders.map((entry) => entry.person);
+  const definition = endRoleForm(pageContext.language, people, today);
+  const leavingId = form.get("from");
+  const back = administrator ? routes.registry() : routes.registryOrganisation(organisationId);
+  const redirect = seeOther(`${back}?said=ended`);
+  const pageProps = {
+    seat,
+    organisation: organisation.name,
+    back,
+    canHandOver: administrator !== undefined,
+    holders: people,
+    vacancy: vacancyAfterLeaving(role, organisationHolders),
+    held: {
+      names: held?.items.map(({ nominee }) => labelNominee(nominee)) ?? [],
+      hasMore: held?.next !== undefined,
+    },
+    drafts: {
+      names: drafts.slice(0, maxDrafts).map(({ nominee }) => labelNominee(nominee)),
+      hasMore: drafts.length > maxDrafts,
+    },
+    formVersion: form.get("shown") ?? String(version),
+    approvers: needsApproval ? approvers.map((approver) => approver.person.name) : undefined,
+  };
+  const rejectLastAdministrator = () =>
+    htmlReply(
+      pageContext,
+      EndRolePage,
+      { ...pageProps, form: definition.parse(form), vacancy: "administrator" },
+      409,
+    );
+  const from = holders.find((entry) => entry.person.id === leavingId);
+  if (method === "POST") {
+    // The form was resubmitted and the role has already ended.
+    const allTerms = await registry.listSeatsByOrganisation(organisationId);
+    const hasEnded = allTerms.some(
+      (entry) => entry.role === role && entry.personId === leavingId && entry.until !== undefined,
+    );
+    if (hasEnded && !from) return redirect;
+    if (pageProps.vacancy === "administrator") return rejectLastAdministrator();
+  }
+  return serveForm(request, {
+    form: definition,
+    defaults: { from: people.length === 1 ? people[0]?.id : undefined, until: today },
+    render: (state) => EndRolePage({ ...pageProps, form: state }),
+    save: async ({ until, reason }, posted) => {
+      if (!from) return { errors: {} };
+      const isLastAdministrator = async () =>
+        role === "administrator" &&
+        endsLastAdministrator(deps, { personId: from.person.id, until });
+      if (await isLastAdministrator()) return rejectLastAdministrator();
+      if (!needsApproval) {
+        const precondition = async () => {
+          if (await isLastAdministrator())
+            throw new StaleWrite("Another administrator's seat ended meanwhile");
+        };
+        try {
+          await endSeat(deps, {
+            holding: from,
+            until,
+            reason,
+            actor: actorFromSeat(actingSeat),
+            precondition,
+          });
+        } catch (error) {
+          // The seat already ends on or before that day.
+          if (!(error instanceof IllegalMove)) throw error;
+        }
+        return redirect;
+      }
+      const proposed = await proposeChange(deps, {
+        by: { person, seat: actingSeat },
+        seat,
+        leaving: from.person,
+        next: from.person,
+        signsAs: undefined,
+        reason,
+        formVersion: pageProps.formVersion,
+        ends: until,
+      });
+      return proposed.outcome === "proposed"
+        ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
+        : htmlReply(pageContext, EndRolePage, { ...pageProps, form: posted, approvers: [] }, 409);
+    },
+  });
+}
+
+export const handler = page({
+  name: "end-role",
+  for: audiences.provinceManagers,
+  run: inject(dependencies, endRole),
+});

@@ -1,0 +1,50 @@
+import type { Actor } from "../../../../schemas/nominations/event.ts";
+import type { LocalDate } from "../../../../schemas/primitives.ts";
+import type { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
+import { dayBefore, toLocalDate } from "../../../../schemas/values/dates.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import type { SeatHolder } from "../../../ports/registry/registry.ts";
+import type { Precondition } from "../../../ports/registry/seat-log.ts";
+import { seatEndedMail } from "./ending.mails.ts";
+import { type StallDeps, recordStallsAtSeats } from "../../../work/stalls/record-stalls.ts";
+
+type EndSeatInput = {
+  readonly holding: SeatHolder;
+  /** Last day in the seat. Any past day means that the holder leaves immediately. */
+  readonly until: LocalDate;
+  readonly reason: string;
+  readonly actor: Actor;
+  readonly proposal?: SeatProposal;
+  readonly precondition?: Precondition;
+};
+
+/**
+ * Ends a seat without a successor and notifies the holder. Their earlier actions remain valid.
+ * Throws `IllegalMove` if the seat has already ended or been handed over.
+ */
+export async function endSeat(
+  deps: StallDeps & Pick<Deps, "mailer">,
+  { holding, until, reason, actor, proposal, precondition }: EndSeatInput,
+): Promise<void> {
+  const { registry, clock, mailer } = deps;
+  const { person, role } = holding;
+  const yesterday = dayBefore(toLocalDate(clock.now()));
+  const lastDay = until < yesterday ? yesterday : until;
+  const organisation = await registry.findOrganisation(role.organisationId);
+  const mails = [seatEndedMail(role, organisation?.name ?? role.organisationId, person, lastDay)];
+  const facts = {
+    role: role.role,
+    organisation: role.organisationId,
+    from: person.id,
+    fromName: person.name,
+    until: lastDay,
+    reason,
+    ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
+  };
+  await registry.endSeat(
+    { ...role, until: lastDay },
+    { actor, facts, proposal, mails, precondition },
+  );
+  await mailer.sendQueued(...mails);
+  if (lastDay === yesterday) await recordStallsAtSeats(deps, [role]);
+}

@@ -1,0 +1,112 @@
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { LocalDate } from "../../../../schemas/primitives.ts";
+import type { Person, Seat } from "../../../../schemas/registry/registry.ts";
+import type { MailBlock } from "../../../platform/mails/mail-body.ts";
+import {
+  formatDateTime,
+  formatLongDate,
+  formatShortDate,
+} from "../../../../schemas/values/dates.ts";
+import type { ProposalMailContext } from "../seat-changes.mails.ts";
+import { buildRoleMail } from "../../people/role-email.mails.ts";
+import { registryMessages } from "../../registry.messages.ts";
+
+/** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
+const messages = {
+  role: "Vai trò",
+  organisation: "Đơn vị",
+  person: "Người thôi giữ vai trò",
+  until: "Ngày cuối cùng",
+  reason: "Lý do",
+  by: "Người đề nghị",
+  answerBy: "Hạn trả lời",
+  proposed: {
+    subject: (until: string, name: string) => `Cần ý kiến, hạn ${until}: ${name} thôi giữ vai trò`,
+    intro: (by: string) =>
+      `${by} đề nghị ghi rằng người dưới đây thôi giữ vai trò, và chưa có ai thay. Đây là vai trò quyết định hoặc có quyền bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
+    button: "Xem và trả lời",
+    ifUnanswered:
+      "Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị tự hết hiệu lực.",
+  },
+  refused: {
+    subject: (name: string) => `Không được đồng ý: ${name} thôi giữ vai trò`,
+    intro: (by: string) =>
+      `${by} không đồng ý với đề nghị dưới đây của ông/bà. Người đó vẫn giữ vai trò; không có gì thay đổi.`,
+  },
+  ended: {
+    subject: (role: string) => `Ông/bà thôi giữ vai trò ${role}`,
+    intro:
+      "Sau ngày ghi dưới đây, ông/bà không giữ vai trò này nữa; các đường dẫn đã gửi cho ông/bà về việc đó không còn dùng được. Những gì ông/bà đã làm vẫn giữ nguyên.",
+    ifUnexpected:
+      "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
+  },
+};
+
+const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
+
+/**
+ * Builds the email that asks a second approver to approve ending a decision-making or voting seat
+ * without a successor.
+ */
+export const seatEndingProposedMail = (
+  facts: ProposalMailContext,
+  to: Person,
+  url: string,
+): Mail => {
+  const { id, by, expires } = facts.proposal;
+  const { subject, intro, button, ifUnanswered } = messages.proposed;
+  const subjectLine = subject(formatShortDate(expires.slice(0, 10)), facts.proposal.to.name);
+  return buildRoleMail("seat-proposed", `seat-proposed-${id}`, to, subjectLine, [
+    paragraph(intro(by.name)),
+    factsBlock(facts),
+    { kind: "button", label: button, url },
+    paragraph(ifUnanswered),
+  ]);
+};
+
+/** Builds the email that tells the proposer that ending a seat was refused. */
+export const seatEndingRefusedMail = (facts: ProposalMailContext, to: Person, by: string): Mail => {
+  const { id, to: leaving } = facts.proposal;
+  const { subject, intro } = messages.refused;
+  return buildRoleMail("seat-refused", `seat-refused-${id}`, to, subject(leaving.name), [
+    paragraph(intro(by)),
+    factsBlock(facts),
+  ]);
+};
+
+/** Builds the email that tells a holder their last day in a role. */
+export const seatEndedMail = (
+  seat: Seat,
+  organisation: string,
+  to: Person,
+  until: LocalDate,
+): Mail => {
+  const { subject, intro, ifUnexpected } = messages.ended;
+  const role = registryMessages.vi.roleNames[seat.role];
+  const id = `seat-ended-${until}-${seat.role}-${seat.organisationId}`;
+  return buildRoleMail("seat-changed", id, to, subject(role), [
+    paragraph(intro),
+    {
+      kind: "facts",
+      rows: [
+        { label: messages.role, value: role },
+        { label: messages.organisation, value: organisation },
+        { label: messages.until, value: formatLongDate(until, "vi") },
+      ],
+    },
+    paragraph(ifUnexpected),
+  ]);
+};
+
+const factsBlock = ({ proposal, organisation }: ProposalMailContext): MailBlock => ({
+  kind: "facts",
+  rows: [
+    { label: messages.role, value: registryMessages.vi.roleNames[proposal.seat.role] },
+    { label: messages.organisation, value: organisation },
+    { label: messages.person, value: proposal.to.name },
+    { label: messages.until, value: formatLongDate(proposal.ends ?? "", "vi") },
+    { label: messages.reason, value: proposal.reason },
+    { label: messages.by, value: proposal.by.name },
+    { label: messages.answerBy, value: formatDateTime(proposal.expires, "vi") },
+  ],
+});

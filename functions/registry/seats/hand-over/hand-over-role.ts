@@ -1,0 +1,184 @@
+import { Seat, type Person } from "../../../../schemas/registry/registry.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { isGuardedSeat } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { serveForm } from "../../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type AuthorisedRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { actorFromSeat } from "../../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import { readEmail } from "../../../platform/forms/typed-values.rules.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
+import { followUpOnHandOver, handOverSeat } from "./hand-over-seat.ts";
+import { needsSecondApproval, findSecondApprovers } from "../../second-approval/second-approval.ts";
+import { findRoleIneligibility } from "../ineligibility.rules.ts";
+import { proposeChange } from "../../second-approval/propose-change.ts";
+import { ineligibilityMessages } from "../ineligibility.messages.ts";
+import { HandOverPage } from "./hand-over.page.tsx";
+import { handOverForm } from "./hand-over.rules.ts";
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.decisions,
+  providers.hasher,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+  providers.seating,
+  providers.sessions,
+  providers.taskSources,
+];
+
+type HandOverDeps = DepsFrom<typeof dependencies>;
+
+/**
+ * Hands a role and its pending work over to a successor, effective today. For a decision-making or
+ * voting role this only creates a proposal, which needs a second approval.
+ */
+export async function handOverRole(deps: HandOverDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { pageContext, viewer, seat: administrator, method, params, form } = request;
+  const seatParams = { role: params["role"], organisationId: params["organisation"] };
+  const { data: seat } = Seat.safeParse(seatParams);
+  if (!seat) throw new NotFound("The path does not name a valid seat");
+  const [organisation, holders, needsApproval, approvalProps] = await Promise.all([
+    deps.registry.findOrganisation(seat.organisationId),
+    deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now())),
+    needsSecondApproval(deps, seat, viewer.person),
+    isGuardedSeat(seat) ? loadApprovalProps(deps, seat, viewer.person) : undefined,
+  ]);
+  if (!organisation) throw new NotFound(`Organisation ${seat.organisationId} was not found`);
+  const people = holders.map(({ person }) => person);
+  const by = { person: viewer.person, seat: administrator };
+  const definition = handOverForm(pageContext.language, seat.role, people, needsApproval);
+  const pageProps = {
+    seat,
+    organisation: organisation.name,
+    holders: people,
+    ...(needsApproval && approvalProps),
+  };
+  if (people.length === 0)
+    return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
+
+  const existingSuccessor =
+    method === "GET" || needsApproval ? undefined : findCompletedHandOver(form, people);
+  const formerHolder =
+    existingSuccessor && (await deps.registry.findPerson(form.get("from") ?? ""));
+  if (formerHolder)
+    return finishHandOver(deps, {
+      seat,
+      from: formerHolder,
+      next: existingSuccessor,
+      by: viewer.person.id,
+    });
+  return serveForm(request, {
+    form: definition,
+    defaults: { from: people.length === 1 ? people[0]?.id : undefined },
+    render: (state) => HandOverPage({ ...pageProps, form: state }),
+    save: async (values, posted) => {
+      const holding = holders.find(({ person }) => person.id === values.from);
+      if (!holding) return { errors: {} };
+      const next = await findOrBuildPerson(deps, values);
+      const target = { organisation, roles: [seat.role] };
+      const successorSeats = await deps.registry.listSeatsByPerson(
+        next.id,
+        toLocalDate(deps.clock.now()),
+      );
+      const ineligibility = findRoleIneligibility(next, values.name, successorSeats, target);
+      if (ineligibility) {
+        const explain = ineligibilityMessages[pageContext.language][ineligibility.reason];
+        return { errors: { email: explain(ineligibility.name) } };
+      }
+      const { signsAs, reason = "" } = values;
+      if (needsApproval) {
+        const formVersion = form.get("shown") ?? "";
+        const proposalInput = {
+          by,
+          seat,
+          leaving: holding.person,
+          next,
+          signsAs,
+          reason,
+          formVersion,
+        };
+        const proposed = await proposeChange(deps, proposalInput);
+        return proposed.outcome === "proposed"
+          ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
+          : htmlReply(
+              pageContext,
+              HandOverPage,
+              { ...pageProps, form: posted, approvers: [] },
+              409,
+            );
+      }
+      const givenBy = [viewer.person.id];
+      const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
+      const audit = { actor: actorFromSeat(administrator), givenBy, occasion };
+      await handOverSeat(deps, { holding, next, signsAs, ...audit });
+      return finishHandOver(deps, { seat, from: holding.person, next, by: viewer.person.id });
+    },
+  });
+}
+
+/**
+ * Loads the names of a seat's possible second approvers and the seat log version that identifies
+ * this rendering of the form.
+ */
+const loadApprovalProps = async (
+  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
+  seat: Seat,
+  { id: personId, name, email }: Person,
+) => {
+  const [approvers, { version }] = await Promise.all([
+    findSecondApprovers(deps, { seat, by: { personId, name, email } }),
+    deps.seatChanges.getLogHead(),
+  ]);
+  return { approvers: approvers.map(({ person }) => person.name), formVersion: String(version) };
+};
+
+const finishHandOver = async (
+  deps: HandOverDeps,
+  handOver: Omit<Parameters<typeof followUpOnHandOver>[1], "occasion">,
+): Promise<Reply> => {
+  const { seat, from, next } = handOver;
+  const occasion = idempotencyKeyFor(deps, seat, from, next);
+  const { asked, left } = await followUpOnHandOver(deps, { ...handOver, occasion });
+  return seeOther(`${routes.registry()}?to=${next.id}&asked=${asked}&left=${left}`);
+};
+
+const idempotencyKeyFor = (
+  { clock, hasher }: Pick<Deps, "clock" | "hasher">,
+  { role, organisationId }: Seat,
+  from: Person,
+  next: Person,
+): string => {
+  const parts = [role, organisationId, from.id, next.id, toLocalDate(clock.now())];
+  return hasher(JSON.stringify(parts)).slice(0, 16);
+};
+
+/**
+ * Detects a resubmitted form: returns the successor if they already hold the role and the outgoing
+ * holder no longer does.
+ */
+const findCompletedHandOver = (
+  form: URLSearchParams,
+  people: readonly Person[],
+): Person | undefined => {
+  const typed = readEmail(form.get("email") ?? "");
+  return typed.kind !== "value" || people.some(({ id }) => id === form.get("from"))
+    ? undefined
+    : people.find(({ email }) => email.toLowerCase() === typed.value);
+};
+
+export const handler = page({
+  name: "hand-over-role",
+  for: audiences.administrators,
+  run: inject(dependencies, handOverRole),
+});

@@ -1,0 +1,103 @@
+import type { SigningCapacity } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
+import type { Actor } from "../../../../schemas/nominations/event.ts";
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { Person, Seat } from "../../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { handOverSeatInSessions } from "../../../votes/seats/hand-over-seats.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import type { SeatHolder } from "../../../ports/registry/registry.ts";
+import type { Precondition } from "../../../ports/registry/seat-log.ts";
+import { termEndingBefore, successorTerm } from "./hand-over.rules.ts";
+import { type ForwardedWork, forwardPendingWork } from "../../people/forward-pending-work.ts";
+import { handOverMails } from "../seat-changes.mails.ts";
+import type { DailyDigestDeps } from "../../../work/digest/send-digest.ts";
+
+/**
+ * A hand-over that has just been stored. `occasion` is its idempotency key, unique among that day's
+ * hand-overs.
+ */
+type CompletedHandOver = {
+  readonly seat: Seat;
+  readonly from: Person;
+  readonly next: Person;
+  readonly by: string;
+  readonly occasion: string;
+};
+
+/** A hand-over taking effect today: the outgoing holder, the successor and who authorised it. */
+type HandOverInput = {
+  readonly holding: SeatHolder;
+  readonly next: Person;
+  readonly signsAs: SigningCapacity | undefined;
+  readonly actor: Actor;
+  /** Ids of the people who had a part in the appointment, other than the outgoing holder. */
+  readonly givenBy: readonly string[];
+  readonly proposal?: SeatProposal;
+  readonly precondition?: Precondition;
+  /** Idempotency key; the follow-up must use the same one. */
+  readonly occasion: string;
+};
+
+/**
+ * Stores the hand-over of a seat, effective today, and queues the emails to both people. Throws
+ * `IllegalMove` if the seat was already handed over.
+ */
+export async function handOverSeat(
+  deps: Pick<Deps, "clock" | "registry">,
+  { holding, next, signsAs, givenBy, occasion, ...audit }: HandOverInput,
+): Promise<void> {
+  const today = toLocalDate(deps.clock.now());
+  const { person, role } = holding;
+  const { proposal } = audit;
+  const nextTerm = successorTerm(
+    role,
+    { personId: next.id, signsAs, givenBy: [...givenBy] },
+    today,
+  );
+  const facts = {
+    ...seatChangeLogFacts(role, person, next),
+    ...(signsAs !== undefined && { signsAs }),
+    ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
+  };
+  const mails = await buildHandOverMails(deps, { seat: role, from: person, next, occasion });
+  const auditWithMails = { ...audit, facts, mails };
+  await deps.registry.handOverSeat(termEndingBefore(role, today), nextTerm, next, auditWithMails);
+}
+
+const buildHandOverMails = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
+  handOver: Omit<CompletedHandOver, "by">,
+): Promise<Mail[]> => {
+  const { organisationId } = handOver.seat;
+  const organisation = await registry.findOrganisation(organisationId);
+  const day = toLocalDate(clock.now());
+  return handOverMails({ ...handOver, organisation: organisation?.name ?? organisationId, day });
+};
+
+export const seatChangeLogFacts = (
+  { role, organisationId }: Seat,
+  from: Pick<Person, "id" | "name"> | undefined,
+  { id, name, email }: Person,
+): Readonly<Record<string, string>> => ({
+  role,
+  organisation: organisationId,
+  ...(from && { from: from.id, fromName: from.name }),
+  to: id,
+  toName: name,
+  email,
+});
+
+/**
+ * Runs the follow-up of a hand-over: notifies both people and moves the seat's pending work to the
+ * successor. Idempotent.
+ */
+export async function followUpOnHandOver(
+  deps: DailyDigestDeps & Pick<Deps, "ballotBoxes" | "decisions" | "seating">,
+  { seat, from, next, by, occasion }: CompletedHandOver,
+): Promise<ForwardedWork> {
+  await deps.mailer.send(...(await buildHandOverMails(deps, { seat, from, next, occasion })));
+  const work = await forwardPendingWork(deps, seat, next);
+  await handOverSeatInSessions(deps, { seat, from: from.id, next, by });
+  return work;
+}

@@ -1,0 +1,86 @@
+import type { Seat } from "../../../../schemas/registry/registry.ts";
+import { isVotingRole } from "../../../../schemas/rules/votes/voting-seats.rules.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import { seatMessages } from "../../../votes/seats/seats.messages.ts";
+import { registryMessages } from "../../registry.messages.ts";
+
+type Props = {
+  readonly seat: Seat;
+  readonly organisation: string;
+  /** The role's current holders. */
+  readonly holders: readonly { readonly id: string; readonly name: string }[];
+  readonly form: FormState;
+  /** Names of the possible second approvers, if approval is needed. */
+  readonly approvers?: readonly string[];
+  /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
+  readonly formVersion?: string;
+};
+
+/** Renders the form that hands a role over from its holder to a successor, effective today. */
+export const HandOverPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { seat, organisation, holders, form } = props;
+  const registryText = registryMessages[language];
+  const messages = registryText.handOver;
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <PageHead
+        title={messages.title}
+        lead={messages.lead(registryText.roleNames[seat.role], organisation)}
+      />
+      {holders.length > 0 && (
+        <p>
+          <a href={routes.registryRoleEnd(seat.organisationId, seat.role)}>
+            {messages.endWithoutSuccessor}
+          </a>
+        </p>
+      )}
+      {holders.length === 0 ? (
+        <BlockedNotice title={messages.nobody} next={messages.nobodyNext} back={messages.back} />
+      ) : props.approvers?.length === 0 ? (
+        <BlockedNotice title={messages.alone} next={messages.aloneNext} back={messages.back} />
+      ) : (
+        <HandOverForm {...props} />
+      )}
+    </Layout>
+  );
+};
+
+type BlockedNoticeProps = { readonly title: string; readonly next: string; readonly back: string };
+
+/** Explains why the form is unavailable and what to do instead. */
+const BlockedNotice = ({ title, next, back }: BlockedNoticeProps) => (
+  <Notice kind="info" title={title}>
+    <p>{next}</p>
+    <p>
+      <a href={routes.registry()}>{back}</a>
+    </p>
+  </Notice>
+);
+
+const HandOverForm = ({ seat, form, approvers, formVersion }: Props) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = registryMessages[language].handOver;
+  return (
+    <ConfirmStep
+      draftChoices
+      action={pagePathname(pageContext)}
+      submitLabel={approvers ? messages.propose : messages.act}
+      {...(formVersion !== undefined && { values: { shown: formVersion } })}
+      back={{ href: routes.registry(), label: messages.back }}
+    >
+      <FormFields form={form} />
+      <p>{approvers ? messages.proposalConsequence(approvers.join("; ")) : messages.consequence}</p>
+      {isVotingRole(seat.role) && <p>{seatMessages[language].handOver.before}</p>}
+    </ConfirmStep>
+  );
+};

@@ -1,0 +1,97 @@
+import { decisionSigningCapacities } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
+import type { LocalDate, Language } from "../../../../schemas/primitives.ts";
+import type { Person, PersonRole, RoleName } from "../../../../schemas/registry/registry.ts";
+import { dayBefore } from "../../../../schemas/values/dates.ts";
+import { legacyFormReason } from "../../../platform/pure/legacy-form-reason.ts";
+import { defineForm } from "../../../platform/forms/form.rules.ts";
+import { field } from "../../../platform/forms/field.rules.ts";
+import { registryMessages } from "../../registry.messages.ts";
+import { reasonField } from "../../reason-field.rules.ts";
+
+/** Returns whether the role's holder signs decisions, in their own name or on another's behalf. */
+const isSigningRole = (role: RoleName): boolean => role === "chairman";
+
+/** Names repeat, so the address says who is meant. */
+export const toHolderOption = ({ id, name, email }: Person) => ({
+  value: id,
+  label: name,
+  hint: email,
+});
+
+/** The form that names the outgoing holder and the successor. */
+export const handOverForm = (
+  language: Language,
+  role: RoleName,
+  holders: readonly Person[],
+  needsReason: boolean,
+) => {
+  const { handOver: messages, signing } = registryMessages[language];
+  return defineForm(
+    language,
+    {
+      from: field.choice({
+        label: messages.from,
+        error: messages.errors.from,
+        options: holders.map(toHolderOption),
+      }),
+      name: field.line({
+        label: messages.name,
+        hint: messages.nameHint,
+        error: messages.errors.name,
+        maxChars: 120,
+        autocomplete: "off",
+      }),
+      email: field.email({
+        label: messages.email,
+        hint: messages.emailHint,
+        error: messages.errors.email,
+        autocomplete: "off",
+      }),
+      signsAs: field.when(
+        isSigningRole(role),
+        field.choice({
+          label: messages.signsAs,
+          error: messages.errors.signsAs,
+          options: decisionSigningCapacities.map((value) => ({ value, ...signing[value] })),
+        }),
+      ),
+      reason: field.when(
+        needsReason,
+        field.ifAbsent(
+          legacyFormReason,
+          reasonField({
+            label: messages.reason,
+            hint: messages.reasonHint,
+            error: messages.errors.reason,
+          }),
+        ),
+      ),
+    },
+    ({ email }) => ({
+      email: holders.some((holder) => holder.email.toLowerCase() === email) && messages.errors.same,
+    }),
+  );
+};
+
+/**
+ * Returns the successor's term in a seat, starting on `from`, with their signing capacity and who
+ * appointed them.
+ */
+export const successorTerm = (
+  { role, organisationId }: PersonRole,
+  next: Pick<PersonRole, "personId" | "signsAs" | "givenBy">,
+  from: LocalDate,
+): PersonRole => ({
+  role,
+  organisationId,
+  from,
+  personId: next.personId,
+  ...(next.signsAs !== undefined && { signsAs: next.signsAs }),
+  ...(next.givenBy !== undefined && { givenBy: next.givenBy }),
+});
+
+/** Returns a copy of a term in a seat that ends on the day before `day`. */
+export const termEndingBefore = (holding: PersonRole, day: LocalDate): PersonRole => ({
+  ...holding,
+  until: dayBefore(day),
+});

@@ -1,0 +1,35 @@
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import type { ListPage } from "./paging.rules.ts";
+import { subjectMessages } from "../../show/subjects.messages.ts";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+
+type Props = {
+  readonly page: ListPage<unknown>;
+  /** The filter to carry to other pages. Empty values are left out. */
+  readonly parameters?: Readonly<Record<string, string>>;
+};
+
+/** Renders the links to the previous and next page of a list, if it has more than one. */
+export const Pager = ({ page: { number, count }, parameters = {} }: Props) => {
+  const pageContext = usePageContext();
+  if (count === 1) return null;
+  const messages = subjectMessages[pageContext.language].pager;
+  const filter = Object.entries(parameters).filter(([, value]) => value !== "");
+  const urlOf = (page: number) =>
+    `${pagePathname(pageContext)}?${new URLSearchParams([...filter, ["page", String(page)]]).toString()}`;
+  return (
+    <nav class="acts" aria-label={messages.label}>
+      {number > 1 && (
+        <a href={urlOf(number - 1)} rel="prev">
+          {messages.previous}
+        </a>
+      )}
+      <span>{messages.position(number, count)}</span>
+      {number < count && (
+        <a href={urlOf(number + 1)} rel="next">
+          {messages.next}
+        </a>
+      )}
+    </nav>
+  );
+};

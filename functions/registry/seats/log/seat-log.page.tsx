@@ -1,0 +1,173 @@
+import type { Language } from "../../../../schemas/primitives.ts";
+import { RoleName } from "../../../../schemas/registry/registry.ts";
+import type { SeatEvent, SeatLogHead } from "../../../../schemas/registry/seat-change.ts";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Timeline } from "../../../platform/components/timeline.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { formatShortDate } from "../../../../schemas/values/dates.ts";
+import { findDeskSeat } from "../../../platform/pure/permissions.ts";
+import { seatsInLog } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { registryMessages } from "../../registry.messages.ts";
+import { PageLinks } from "../../../platform/components/page-links.tsx";
+import { seatLogMessages } from "./seat-log.messages.ts";
+
+type Props = {
+  /** Newest first. */
+  readonly events: readonly SeatEvent[];
+  readonly next: string | undefined;
+  readonly end: SeatLogHead;
+  /** Names of the people and organisations that the events refer to, by id. */
+  readonly names: ReadonlyMap<string, string>;
+};
+
+/** Renders the log of role changes, newest first, with the latest hash of its hash chain. */
+export const SeatLogPage = ({ events, next, end, names }: Props) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = seatLogMessages[language];
+  return (
+    <Layout title={messages.title}>
+      <PageHead title={messages.title} lead={messages.lead} />
+      {events.length === 0 ? (
+        <p>{messages.none}</p>
+      ) : (
+        <p>
+          {events[0]?.number === end.version
+            ? messages.latest(events.length, end.version)
+            : messages.earlier(events.length, end.version)}{" "}
+          {messages.end}: <code>{end.chainHead}</code>
+        </p>
+      )}
+      <Timeline
+        items={events.map((event) => ({
+          at: event.at,
+          title: eventTitle(event, language),
+          by: event.actor.kind === "person" ? names.get(event.actor.personId) : undefined,
+          detail: <EventDetail event={event} names={names} />,
+        }))}
+      />
+      <PageLinks next={next} />
+      {findDeskSeat(pageContext.viewer) && (
+        <p>
+          <a href={routes.registry()}>{messages.back}</a>
+        </p>
+      )}
+    </Layout>
+  );
+};
+
+/**
+ * Returns whether an event concerns passkey removal: it names the same person on both sides and
+ * changes neither the address nor the end date.
+ */
+const isPasskeyEvent = ({ facts }: SeatEvent): boolean =>
+  facts["to"] !== undefined &&
+  facts["to"] === facts["from"] &&
+  !facts["fromEmail"] &&
+  !facts["until"];
+
+const eventTitle = (event: SeatEvent, language: Language): string => {
+  const messages = seatLogMessages[language];
+  const { kinds, mergerKinds, unmergerKinds, passkeyKinds, recordKinds, regulationKinds } =
+    messages;
+  const { kind, facts } = event;
+  if (kind !== "proposed" && kind !== "refused") return kinds[kind];
+  if (facts["until"] !== undefined) return messages.endingKinds[kind];
+  if (facts["undone"] !== undefined) return unmergerKinds[kind];
+  if (facts["merges"] !== undefined) return mergerKinds[kind];
+  if (facts["regulates"] !== undefined) return regulationKinds[kind];
+  if (facts["fromEmail"] !== undefined) return recordKinds[kind];
+  return (isPasskeyEvent(event) ? passkeyKinds : kinds)[kind];
+};
+
+type DetailProps = {
+  readonly event: SeatEvent;
+  readonly names: Props["names"];
+};
+
+const EventDetail = ({ event, names }: DetailProps) => {
+  const { language } = usePageContext();
+  const messages = seatLogMessages[language];
+  const { facts } = event;
+  const nameOf = (id: string | undefined) => names.get(id ?? "") ?? id ?? "";
+  if (event.kind === "begun" || event.kind === "loaded") {
+    const seats = seatsInLog([event]);
+    return (
+      <>
+        {event.kind === "loaded" && (
+          <p>{messages.loaded(facts["roles"] ?? "", facts["people"] ?? "")}</p>
+        )}
+        {seats.length > 0 && <p>{messages.deciding}</p>}
+        <ul>
+          {seats.map(({ role, personId, email }) => (
+            <li>
+              {messages.held(formatRoleNames(role, language), `${nameOf(personId)}, ${email}`)}
+            </li>
+          ))}
+        </ul>
+      </>
+    );
+  }
+  if (event.kind === "listed") {
+    const { provinces = "", added = "", corrected: changed = "", ended = "" } = facts;
+    return (
+      <>
+        <p>{messages.listed(provinces, added, changed, ended)}</p>
+        {facts["reason"] && <p>{messages.reason(facts["reason"])}</p>}
+      </>
+    );
+  }
+  const subjectName = facts["name"] ?? facts["merges"] ?? facts["regulates"];
+  if (subjectName !== undefined || event.kind === "corrected") {
+    return (
+      <>
+        <p>{subjectName ?? formatCorrection(facts)}</p>
+        {facts["proposedBy"] && <p>{messages.proposedBy(facts["proposedBy"])}</p>}
+        {facts["reason"] && (
+          <p>
+            {facts["rule"] !== undefined && event.kind !== "withdrawn"
+              ? facts["reason"]
+              : messages.reason(facts["reason"])}
+          </p>
+        )}
+      </>
+    );
+  }
+  if (facts["fromEmail"] !== undefined) {
+    return (
+      <>
+        <p>{formatCorrection(facts)}</p>
+        {facts["reason"] && <p>{messages.reason(facts["reason"])}</p>}
+      </>
+    );
+  }
+  const { role = "", organisation, fromName, toName, email, reason, proposedBy, until } = facts;
+  const seatLabels = [formatRoleNames(role, language), nameOf(organisation)] as const;
+  return (
+    <>
+      <p>
+        {until !== undefined
+          ? messages.ended(...seatLabels, fromName ?? "", formatShortDate(until))
+          : isPasskeyEvent(event)
+            ? messages.passkeys(...seatLabels, fromName ?? "")
+            : messages.change(...seatLabels, fromName, `${toName ?? ""}, ${email ?? ""}`)}
+      </p>
+      {proposedBy !== undefined && <p>{messages.proposedBy(proposedBy)}</p>}
+      {reason !== undefined && <p>{messages.reason(reason)}</p>}
+    </>
+  );
+};
+
+const formatCorrection = (facts: SeatEvent["facts"]): string =>
+  `${facts["fromName"] ?? ""}, ${facts["fromEmail"] ?? ""} → ${facts["toName"] ?? ""}, ${facts["email"] ?? ""}`;
+
+/** Translates a space-separated list of roles; one event may assign several. */
+const formatRoleNames = (text: string, language: Language): string =>
+  text
+    .split(" ")
+    .map((token) => {
+      const role = RoleName.options.find((option) => option === token);
+      return role === undefined ? token : registryMessages[language].roleNames[role];
+    })
+    .join("; ");

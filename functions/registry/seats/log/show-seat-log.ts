@@ -1,0 +1,64 @@
+import type { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { htmlReply, type Reply } from "../../../platform/reply.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { seatsInLog } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import { SeatLogPage } from "./seat-log.page.tsx";
+import { findDeskSeat } from "../../../platform/pure/permissions.ts";
+import { seatLogMessages } from "./seat-log.messages.ts";
+
+const eventsPerPage = 200;
+
+const dependencies = [providers.registry, providers.seatChanges];
+
+/** Shows the log of role changes to holders of decision-making roles. */
+export async function showSeatLog(
+  deps: DepsFrom<typeof dependencies>,
+  { pageContext, query, viewer }: SignedInRequest,
+): Promise<Reply> {
+  const [{ items, next }, end] = await Promise.all([
+    deps.seatChanges.listEventPage(eventsPerPage, query.get("after") ?? undefined),
+    deps.seatChanges.getLogHead(),
+  ]);
+  // A province's own seasons and blocs are not the council's or the chairman's to read.
+  const events = findDeskSeat(viewer)
+    ? items
+    : items.map((event) =>
+        "ownedBy" in event.facts ? withoutDetails(event, pageContext.language) : event,
+      );
+  return htmlReply(pageContext, SeatLogPage, {
+    events,
+    next,
+    end,
+    names: await loadNames(deps, events),
+  });
+}
+
+/** The event stays in the list, so that the count still matches the hash chain. */
+const withoutDetails = (event: SeatEvent, language: Language): SeatEvent => ({
+  ...event,
+  facts: { name: seatLogMessages[language].provincial },
+});
+
+const loadNames = async (
+  { registry }: Pick<Deps, "registry">,
+  events: readonly SeatEvent[],
+): Promise<ReadonlyMap<string, string>> => {
+  const actors = events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : []));
+  const holders = seatsInLog(events).map(({ personId }) => personId);
+  const [people, organisations] = await Promise.all([
+    registry.findPeople([...actors, ...holders]),
+    registry.findOrganisations(events.flatMap(({ facts }) => facts["organisation"] ?? [])),
+  ]);
+  return new Map([...people, ...organisations].map(({ id, name }) => [id, name]));
+};
+
+export const handler = page({
+  name: "show-seat-log",
+  for: audiences.reportReaders,
+  run: inject(dependencies, showSeatLog),
+});

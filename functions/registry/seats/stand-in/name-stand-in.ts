@@ -1,0 +1,147 @@
+import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
+import type { Person } from "../../../../schemas/registry/registry.ts";
+import { isDecidingRole } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { serveForm } from "../../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { actorFromSeat } from "../../../platform/pure/permissions.ts";
+import { mayBeSamePerson } from "../../../platform/pure/people/same-person.ts";
+import type { Reply } from "../../../platform/reply.ts";
+import { assignRoles } from "../assign-roles.ts";
+import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
+import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
+import { notifyNewHolder } from "../notify-new-holder.ts";
+import { proposeChange } from "../../second-approval/propose-change.ts";
+import { registryMessages } from "../../registry.messages.ts";
+import { standInMessages } from "./stand-in.messages.ts";
+import { StandInPage } from "./stand-in.page.tsx";
+import { type CoveredSeat, listCoveredSeats, standInForm, standInRow } from "./stand-in.rules.ts";
+import { seatKey } from "../../../../schemas/work/obligation.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.hasher,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seatChanges,
+  providers.sessions,
+  providers.taskSources,
+];
+
+type StandInDeps = DepsFrom<typeof dependencies>;
+
+/**
+ * Names a stand-in, who holds a seat beside its holder for the dates of an absence. A deciding seat
+ * needs a second approval. Submitting the form twice names one stand-in.
+ */
+export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, viewer, query } = request;
+  const { language } = pageContext;
+  const today = toLocalDate(deps.clock.now());
+  const seats = listCoveredSeats(viewer.seats);
+  const described = await mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today));
+  const props = {
+    hasSeats: seats.length > 0,
+    needsApproval: seats.some(({ role }) => isDecidingRole(role)),
+    votes: viewer.seats.some(({ role }) => role === "cluster-voter" || role.startsWith("council-")),
+    current: described.flatMap(({ standIns }) => standIns),
+    notice: (["named", "proposed"] as const).find((said) => said === query.get("said")),
+  };
+  return serveForm(request, {
+    form: standInForm(language, described, today),
+    defaults: { seat: query.get("seat") ?? undefined },
+    render: (form) => StandInPage({ ...props, form }),
+    save: async (values) => {
+      const seat = seats.find((one) => seatKey(one) === values.seat);
+      if (!seat) return { errors: {} };
+      const outcome = await appointStandIn(deps, viewer.person, seat, values);
+      if (outcome === "done" || outcome === "proposed")
+        return `${routes.standIn()}?said=${outcome === "done" ? "named" : outcome}`;
+      const message = standInMessages[language].errors[outcome];
+      return { errors: outcome === "term" ? { until: message } : { email: message } };
+    },
+  });
+}
+
+/** Loads a seat's label and its current and future stand-ins. */
+const describeSeat = async (
+  { registry }: StandInDeps,
+  seat: CoveredSeat,
+  language: Language,
+  today: LocalDate,
+) => {
+  const [organisation, allTerms] = await Promise.all([
+    registry.findOrganisation(seat.organisationId),
+    registry.listSeatsByOrganisation(seat.organisationId),
+  ]);
+  const terms = allTerms.filter(
+    ({ role, isStandIn, until = today }) => role === seat.role && isStandIn && until >= today,
+  );
+  const people = await registry.findPeople([...new Set(terms.map(({ personId }) => personId))]);
+  const label = `${registryMessages[language].roleNames[seat.role]}, ${organisation?.name ?? ""}`;
+  const standIns = terms.map(({ personId, from, until = from }) => {
+    const name = people.find(({ id }) => id === personId)?.name ?? personId;
+    return `${name} (${label}): ${standInRow({ from, until }, language).value}`;
+  });
+  return { value: seatKey(seat), label, standIns };
+};
+
+type StandInInput = Omit<Person, "id"> & { readonly from: LocalDate; readonly until: LocalDate };
+type Refusal = "held" | "nobody" | "self" | "term" | RoleIneligibility["reason"];
+
+const appointStandIn = async (
+  deps: StandInDeps,
+  by: Person,
+  { role, organisationId, actingSeat, until: termEnd }: CoveredSeat,
+  { name, email, from, until }: StandInInput,
+): Promise<"done" | "proposed" | Refusal> => {
+  const { registry, clock } = deps;
+  if (termEnd !== undefined && until > termEnd) return "term";
+  const next = await findOrBuildPerson(deps, { name, email });
+  if (mayBeSamePerson(by, next)) return "self";
+  const [organisation, held] = await Promise.all([
+    registry.findOrganisation(organisationId),
+    registry.listCurrentAndFutureSeats(next.id, toLocalDate(clock.now())),
+  ]);
+  if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
+  const unfit = findRoleIneligibility(next, name, held, { organisation, roles: [role] });
+  if (unfit) return unfit.reason;
+  const overlap = held.find(
+    (term) =>
+      seatKey(term) === seatKey({ role, organisationId }) &&
+      term.from <= until &&
+      (term.until ?? until) >= from,
+  );
+  if (overlap) return overlap.from === from && overlap.until === until ? "done" : "held";
+
+  const change = { next, reason: standInMessages.vi.reason, standsIn: { from, until } };
+  if (isDecidingRole(role)) {
+    const { outcome } = await proposeChange(deps, {
+      ...change,
+      by: { person: by, seat: actingSeat },
+      seat: { role, organisationId },
+      signsAs: role === "chairman" ? "deputy" : undefined,
+      formVersion: toLocalDate(clock.now()),
+    });
+    return outcome;
+  }
+  const actor = actorFromSeat(actingSeat);
+  await assignRoles(deps, { ...change, organisationId, roles: [role], actor, givenBy: [by.id] });
+  await notifyNewHolder(deps, organisationId, [role], next);
+  return "done";
+};
+
+export const handler = page({
+  name: "name-stand-in",
+  for: "anyone-signed-in",
+  run: inject(dependencies, nameStandIn),
+});

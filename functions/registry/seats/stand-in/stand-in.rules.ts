@@ -1,0 +1,70 @@
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import { maxStandInDays } from "../../../../schemas/catalogue/reminder-policy.ts";
+import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
+import type { PersonRole, RoleName, Seat } from "../../../../schemas/registry/registry.ts";
+import { formatLongDate } from "../../../../schemas/values/dates.ts";
+import { field } from "../../../platform/forms/field.rules.ts";
+import { defineForm } from "../../../platform/forms/form.rules.ts";
+import { standInMessages } from "./stand-in.messages.ts";
+
+/** A seat for which the viewer may name a stand-in, until the viewer's own term ends. */
+export type CoveredSeat = Seat & {
+  readonly actingSeat: PersonRole;
+  readonly until?: LocalDate | undefined;
+};
+
+/** A voting seat has one ballot, so its deputy is named for each session instead. */
+const coveredRoles: readonly RoleName[] = ["officer", "reviewer", "desk", "chairman"];
+
+/**
+ * Lists the viewer's own seats, and for an administrator also the desk's and the chairman's, whose
+ * holder may already be away. A stand-in cannot name another.
+ */
+export const listCoveredSeats = (seats: readonly PersonRole[]): CoveredSeat[] => {
+  const own = seats
+    .filter(({ role, isStandIn }) => coveredRoles.includes(role) && !isStandIn)
+    .map((seat) => ({
+      role: seat.role,
+      organisationId: seat.organisationId,
+      until: seat.until,
+      actingSeat: seat,
+    }));
+  const actingSeat = seats.find(({ role }) => role === "administrator");
+  if (!actingSeat) return own;
+  const others = (["desk", "chairman"] as const)
+    .filter((role) => own.every((seat) => seat.role !== role))
+    .map((role) => ({ role, organisationId: nationalAllianceId, actingSeat }));
+  return [...own, ...others];
+};
+
+export const standInForm = (
+  language: Language,
+  options: readonly { readonly value: string; readonly label: string }[],
+  today: LocalDate,
+) => {
+  const messages = standInMessages[language];
+  return defineForm(
+    language,
+    {
+      seat: field.choice({ label: messages.seat, options }),
+      name: field.line({ label: messages.name, maxChars: 120 }),
+      email: field.email({ label: messages.email }),
+      from: field.date({ label: messages.from, min: today }),
+      until: field.date({ label: messages.until, min: today }),
+    },
+    ({ from, until }) => {
+      if (from === undefined || until === undefined) return {};
+      if (until < from) return { until: messages.errors.order };
+      const days = (Date.parse(until) - Date.parse(from)) / 86_400_000 + 1;
+      return days > maxStandInDays ? { until: messages.errors.long(maxStandInDays) } : {};
+    },
+  );
+};
+
+export const standInRow = (
+  { from, until }: { readonly from: LocalDate; readonly until: LocalDate },
+  language: Language,
+): { readonly label: string; readonly value: string } => ({
+  label: standInMessages[language].dates,
+  value: `${formatLongDate(from, language)} – ${formatLongDate(until, language)}`,
+});

@@ -1,0 +1,78 @@
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { leavesNoAdministrator } from "../seats/last-administrator.rules.ts";
+import { haveProposalDetailsChanged, isProposalLogEntry } from "./proposal-binding.rules.ts";
+import { findRegulationConflict } from "../../../schemas/rules/votes/regulation-conflicts.rules.ts";
+import type { ProposalState } from "./second-approval.rules.ts";
+import { loadProposalFacts } from "../../work/records/load-proposal.ts";
+import { hasSubjectGone } from "./proposal-work.rules.ts";
+
+type ProposalStateDeps = Pick<Deps, "clock" | "registry" | "seatChanges">;
+
+/** Log entries read first; the whole log is read only for a proposal older than these. */
+const recentLogEntryCount = 200;
+
+/**
+ * Loads a proposal's state: `waiting` if it can still be approved, otherwise its answer or the
+ * reason it no longer can.
+ */
+export const loadProposalState = async (
+  deps: ProposalStateDeps,
+  proposal: SeatProposal,
+): Promise<ProposalState> => {
+  if (proposal.answer) return proposal.answer.given;
+  const { ends, expires, from, seat } = proposal;
+  const now = deps.clock.now();
+  if (expires <= now) return (await isOvertaken(deps, proposal)) ? "overtaken" : "lapsed";
+  const [overtaken, changed, seats] = await Promise.all([
+    isOvertaken(deps, proposal),
+    isChanged(deps, proposal),
+    deps.registry.listSeatsByOrganisation(seat.organisationId),
+  ]);
+  if (overtaken) return "overtaken";
+  if (changed) return "changed";
+  if (seat.role !== "administrator" || from === undefined || ends === undefined) return "waiting";
+  const ending = { personId: from, until: ends };
+  return leavesNoAdministrator(seats, ending, [], toLocalDate(now))
+    ? "lastAdministrator"
+    : "waiting";
+};
+
+/** Returns the proposals that can still be approved. */
+export const filterOpenProposals = async (
+  deps: ProposalStateDeps,
+  proposals: readonly SeatProposal[],
+): Promise<SeatProposal[]> => {
+  const unexpired = proposals.filter(({ expires }) => deps.clock.now() < expires);
+  const states = await Promise.all(unexpired.map((proposal) => loadProposalState(deps, proposal)));
+  return unexpired.filter((_proposal, index) => states[index] === "waiting");
+};
+
+/**
+ * Returns whether events made a proposal void: the outgoing holder has left, the alliances have
+ * merged or a conflicting regulation exists.
+ */
+const isOvertaken = async (deps: ProposalStateDeps, proposal: SeatProposal): Promise<boolean> => {
+  const { regulates } = proposal;
+  return regulates
+    ? findRegulationConflict(regulates, await deps.registry.listRegulations()) !== undefined
+    : hasSubjectGone(await loadProposalFacts(deps, proposal), toLocalDate(deps.clock.now()));
+};
+
+const isChanged = async (
+  { registry, seatChanges }: ProposalStateDeps,
+  proposal: SeatProposal,
+): Promise<boolean> => {
+  const { by, from, merges, to } = proposal;
+  const [people, addressOwner, alliances, recent] = await Promise.all([
+    registry.findPeople([by.personId, to.personId, ...(from === undefined ? [] : [from])]),
+    registry.findPersonByEmail(to.email),
+    registry.findOrganisations(merges ? [merges.heir.id, ...merges.heir.predecessors] : []),
+    seatChanges.listEvents(recentLogEntryCount),
+  ]);
+  const log = recent.some((entry) => isProposalLogEntry(proposal, entry))
+    ? recent
+    : await seatChanges.listEvents();
+  return haveProposalDetailsChanged(proposal, { people, addressOwner, alliances, log });
+};

@@ -1,0 +1,194 @@
+import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
+import type { SigningCapacity } from "../../../schemas/catalogue/documents/signing-capacities.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
+import type { Person, PersonRole, Seat } from "../../../schemas/registry/registry.ts";
+import type { NewSeatEvent, SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import { dayBefore, endOfDay } from "../../../schemas/values/dates.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
+import { seatEndingProposedMail } from "../seats/end-role/ending.mails.ts";
+import { mergerProposedMail } from "../merge/merger.mails.ts";
+import { mergerLogFacts, type Merger } from "../../../schemas/rules/registry/merger.rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { seatChangeLogFacts } from "../seats/hand-over/hand-over-seat.ts";
+import { loadProposalState } from "./proposal-state.ts";
+import { seatProposedMail } from "../seats/seat-changes.mails.ts";
+import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
+import { regulationProposedMail } from "../vote-regulations/regulation.mails.ts";
+import { findSecondApprovers } from "./second-approval.ts";
+
+/**
+ * The change being proposed. `formVersion` identifies one rendering of the form, so that
+ * resubmitting it creates no second proposal. `leaving` is absent when a holder is added.
+ */
+type ProposalInput = {
+  readonly by: { readonly person: Person; readonly seat: PersonRole };
+  readonly seat: Seat;
+  readonly leaving?: Person;
+  readonly next: Person;
+  readonly signsAs: SigningCapacity | undefined;
+  readonly reason: string;
+  readonly formVersion: string;
+  readonly removes?: "passkeys";
+  readonly corrects?: SeatProposal["corrects"];
+  readonly merges?: Merger;
+  readonly regulates?: SeatProposal["regulates"];
+  readonly ends?: SeatProposal["ends"];
+  readonly standsIn?: SeatProposal["standsIn"];
+};
+
+/** `nobody`: no second approver is available, so nothing was stored. */
+type ProposeResult =
+  | { readonly outcome: "proposed"; readonly proposal: SeatProposal }
+  | { readonly outcome: "nobody" };
+
+/**
+ * Stores a proposal for a registry change that needs a second approval, and emails every possible
+ * approver. Nothing changes until one agrees. Idempotent: resubmitting the form creates no second
+ * proposal or email.
+ */
+export async function proposeChange(
+  deps: Pick<Deps, "clock" | "hasher" | "mailer" | "publicUrl" | "registry" | "seatChanges">,
+  input: ProposalInput,
+): Promise<ProposeResult> {
+  const proposal = buildProposal(deps, input);
+  const approvers = await findSecondApprovers(deps, proposal);
+  if (approvers.length === 0) return { outcome: "nobody" };
+  const { by, leaving, next, reason, corrects, ends } = input;
+  const facts = nonSeatLogFacts(proposal) ?? seatChangeLogFacts(proposal.seat, leaving, next);
+  const mails = await buildApprovalMails(deps, proposal, leaving, approvers);
+  const event: NewSeatEvent = {
+    kind: "proposed",
+    at: proposal.at,
+    actor: actorFromSeat(by.seat),
+    facts: {
+      ...facts,
+      reason,
+      proposal: proposal.id,
+      ...(corrects && { fromEmail: corrects.email }),
+      ...(ends !== undefined && { until: ends }),
+    },
+  };
+  try {
+    await deps.seatChanges.save(proposal, event, mails);
+  } catch (error) {
+    const earlier = error instanceof StaleWrite && (await deps.seatChanges.find(proposal.id));
+    if (!earlier) throw error;
+    // The form was resubmitted. If the earlier proposal is void because its details changed, this
+    // one needs a new id.
+    if ((await loadProposalState(deps, earlier)) === "changed")
+      return proposeChange(deps, { ...input, formVersion: `${input.formVersion}+` });
+  }
+  await deps.mailer.send(...mails);
+  return { outcome: "proposed", proposal };
+}
+
+/**
+ * Returns the seat log fields for a merger or regulation proposal; undefined for any other
+ * proposal.
+ */
+export const nonSeatLogFacts = ({
+  merges,
+  regulates,
+  reason,
+}: SeatProposal): Readonly<Record<string, string>> | undefined =>
+  merges ? mergerLogFacts(merges, reason) : regulates && regulationLogFacts(regulates);
+
+const buildProposal = (
+  { clock, hasher }: Pick<Deps, "clock" | "hasher">,
+  input: ProposalInput,
+): SeatProposal => {
+  const {
+    by,
+    seat,
+    leaving,
+    next,
+    signsAs,
+    reason,
+    formVersion,
+    removes,
+    corrects,
+    merges,
+    regulates,
+    ends,
+    standsIn,
+  } = input;
+  const at = clock.now();
+  const { role, organisationId } = seat;
+  const from = leaving?.id;
+  const idParts = [
+    role,
+    organisationId,
+    from,
+    next.email,
+    signsAs,
+    reason,
+    by.person.id,
+    formVersion,
+    next.name,
+    ...(merges ? [JSON.stringify(merges)] : []),
+    ...(regulates ? [JSON.stringify(regulates)] : []),
+    ...(ends === undefined ? [] : [ends]),
+    ...(standsIn ? [standsIn.from, standsIn.until] : []),
+  ];
+  const expires = dueAfterWorkingDays(at, seatRules.workingDaysToAgree);
+  const deadlineDay =
+    standsIn?.until ?? regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
+  const deadline = deadlineDay && endOfDay(deadlineDay);
+  return {
+    id: `h-${hasher(JSON.stringify(idParts)).slice(0, 16)}` satisfies Id,
+    seat: { role, organisationId },
+    reason,
+    at,
+    version: 0,
+    ...(from !== undefined && { from }),
+    ...(signsAs !== undefined && { signsAs }),
+    ...(removes !== undefined && { removes }),
+    ...(corrects !== undefined && { corrects }),
+    ...(merges && { merges }),
+    ...(regulates && { regulates }),
+    ...(ends !== undefined && { ends }),
+    ...(standsIn && { standsIn }),
+    to: { personId: next.id, name: next.name, email: next.email },
+    by: { personId: by.person.id, name: by.person.name, email: by.person.email },
+    // A regulation must be approved by its effective date unless that had already passed, and a
+    // merger's cancellation before the merger takes effect.
+    expires: deadline !== undefined && at <= deadline && deadline < expires ? deadline : expires,
+  };
+};
+
+/** Builds one email per possible second approver, each with its own link. */
+const buildApprovalMails = async (
+  { registry, publicUrl }: Pick<Deps, "publicUrl" | "registry">,
+  proposal: SeatProposal,
+  from: Person | undefined,
+  approvers: readonly SeatHolder[],
+): Promise<Mail[]> => {
+  const organisation = await registry.findOrganisation(proposal.seat.organisationId);
+  const facts = { proposal, organisation: organisation?.name ?? "", fromName: from?.name };
+  const url = `${publicUrl}${routes.seatLink(linkTokenPlaceholder)}`;
+  const buildMail = selectProposalMail(proposal);
+  return approvers.map(({ person, role }) => ({
+    ...buildMail(facts, person, url),
+    link: {
+      purpose: "seat",
+      subjectId: proposal.id,
+      occasion: 1,
+      personId: person.id,
+      email: person.email,
+      expires: proposal.expires,
+      role: role.role,
+      organisationId: role.organisationId,
+    },
+  }));
+};
+
+const selectProposalMail = ({ merges, regulates, ends }: SeatProposal) => {
+  if (merges) return mergerProposedMail;
+  if (regulates) return regulationProposedMail;
+  return ends === undefined ? seatProposedMail : seatEndingProposedMail;
+};

@@ -1,0 +1,161 @@
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { CandidateResult, Session, SessionResult } from "../../../schemas/votes/session.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { applyRegulation, sessionRule } from "../../votes/session/applicable-rule.rules.ts";
+import { tallyRound } from "../../votes/results/tally.rules.ts";
+import { remainingFlagPlaces } from "../../votes/session/places.rules.ts";
+import { finalResults, findFinalTie } from "../../votes/results/results.rules.ts";
+import {
+  roundCandidates,
+  hasLimitedPlaces,
+  withPlaceKinds,
+} from "../../../schemas/rules/votes/rounds.rules.ts";
+import { withCountedElectorate } from "../../votes/seats/seats.rules.ts";
+import { publishedResults, type PublishedResult } from "../../votes/results/secrecy.rules.ts";
+
+/** A past voting result that would differ under a new rule. */
+export type ResultDifference = {
+  readonly session: Pick<Session, "id" | "title" | "bodyName" | "opensAt">;
+  readonly actual: PublishedResult;
+  readonly simulated: PublishedResult;
+  /** Number of rounds that each of the two results took. */
+  readonly rounds: { readonly actual: number; readonly simulated: number };
+};
+
+/** What a proposed voting rule would have changed in the past sessions that were checked. */
+export type RuleSimulation = {
+  readonly differences: readonly ResultDifference[];
+  readonly recountedCount: number;
+  /** Opening dates of the first and last session read; absent if there were none. */
+  readonly days?: { readonly first: LocalDate; readonly last: LocalDate };
+  /**
+   * Titles of sessions that open after the rule takes effect but keep the rule under which their
+   * members were invited.
+   */
+  readonly alreadyInvited: readonly string[];
+  /** Cursor for older sessions, if there are more. */
+  readonly next?: string;
+};
+
+/**
+ * Returns the results of an announced session that would differ if it were counted under a
+ * regulation. Withheld counts are left out, because trying rules on them would reveal them.
+ */
+export const findResultDifferences = (
+  session: Session,
+  regulation: VoteRegulation,
+): ResultDifference[] => {
+  const recounted = recountSession(session, regulation);
+  const actualResults = finalResults(session);
+  return finalResults(recounted).flatMap((simulated) => {
+    const actual = actualResults.find(
+      ({ nominationId }) => nominationId === simulated.nominationId,
+    );
+    if (!actual || actual.withheld || outcomeKey(actual) === outcomeKey(simulated)) return [];
+    const rounds = { actual: session.results.length, simulated: recounted.results.length };
+    return [{ session, actual, simulated, rounds }];
+  });
+};
+
+/** A tie that was never put to the chair is undecided, so it counts as a distinct outcome. */
+const outcomeKey = ({ outcome, why }: CandidateResult) =>
+  why === "tie-at-last-place" ? `${outcome} ${why}` : outcome;
+
+/**
+ * Recounts a session's rounds under a regulation, stopping where that would have needed a vote that
+ * never took place.
+ */
+const recountSession = (session: Session, regulation: VoteRegulation): Session => {
+  const day = toLocalDate(session.opensAt);
+  const rules = Object.fromEntries(
+    session.candidates.map(({ award }) => {
+      const rule = sessionRule(session, award, day);
+      return [award, regulation.awards.includes(award) ? applyRegulation(rule, regulation) : rule];
+    }),
+  );
+  const { chairDecision, chairWait, ...rest } = session;
+  let recounted: Session = { ...rest, ...placesUnder(session, regulation), rules, results: [] };
+  for (const stored of session.results) {
+    const { round, damage } = stored;
+    if (candidateKey(roundCandidates(recounted, round)) !== candidateKey(stored.candidates)) break;
+    const { candidates, ...numbers } = tallyRound({
+      session: withCountedElectorate(recounted, stored),
+      round,
+      day,
+      ballots: reconstructBallots(stored),
+      gone: idsExcludedFor(stored, "withdrawn"),
+      frozen: idsExcludedFor(stored, "frozen"),
+      damaged: damage !== undefined,
+    });
+    const counted = candidates.map((candidate) => ({ reasons: [], entries: [], ...candidate }));
+    recounted = {
+      ...recounted,
+      results: [...recounted.results, { ...stored, ...numbers, candidates: counted }],
+    };
+  }
+  // The chair's decision carries over only if the recount produces the same tie.
+  const sameTie = tieKey(recounted) === tieKey(session);
+  return {
+    ...recounted,
+    ...(sameTie && chairDecision && { chairDecision }),
+    ...(sameTie && chairWait && { chairWait }),
+  };
+};
+
+/** Returns the session's own places, divided as the regulation specifies. */
+const placesUnder = (
+  { candidates, electorate, flagPlaces }: Session,
+  { awards, changes }: VoteRegulation,
+): Partial<Session> => {
+  const flag = candidates.find(hasLimitedPlaces);
+  if (flagPlaces === undefined || !changes.placesByKind || !flag || !awards.includes(flag.award))
+    return {};
+  const allianceIds = electorate.map(({ organisationId }) => organisationId);
+  return {
+    placesByKind: undefined,
+    ...remainingFlagPlaces({
+      seasonPlaces: flagPlaces,
+      byKind: changes.placesByKind,
+      allianceIds,
+      earlier: [],
+    }),
+    candidates: withPlaceKinds(candidates, allianceIds),
+  };
+};
+
+const candidateKey = (nominees: readonly { readonly nominationId: string }[]): string =>
+  nominees.map(({ nominationId }) => nominationId).join(" ");
+
+const tieKey = (session: Session): string => {
+  const tie = findFinalTie(session);
+  return tie ? `${candidateKey(tie.tied)} ${tie.places}` : "";
+};
+
+const idsExcludedFor = ({ candidates }: SessionResult, why: CandidateResult["why"]): Set<string> =>
+  new Set(
+    candidates.filter((candidate) => candidate.why === why).map(({ nominationId }) => nominationId),
+  );
+
+/**
+ * Reconstructs as many ballots as were counted. All answers go on the first, because who gave which
+ * is not known.
+ */
+const reconstructBallots = (result: SessionResult) => {
+  const answers = publishedResults(result).flatMap(
+    ({ nominationId, agree, disagree, returned, abstain }) =>
+      (
+        [
+          ["agree", agree],
+          ["disagree", disagree],
+          ["return", returned],
+          ["abstain", abstain],
+        ] as const
+      ).flatMap(([choice, count]) =>
+        Array.from({ length: count }, () => ({ nominationId, choice })),
+      ),
+  );
+  return Array.from({ length: result.present }, (_, index) => ({
+    answers: index === 0 ? answers : [],
+  }));
+};

@@ -1,0 +1,37 @@
+import { getAward } from "../../schemas/catalogue/awards.ts";
+import { routes } from "../../schemas/routes/routes.ts";
+import { formatDecisionNumber } from "../../schemas/rules/decisions/decision-number.rules.ts";
+import { formatShortDate } from "../../schemas/values/dates.ts";
+import { ButtonLink } from "../platform/components/forms/button.tsx";
+import { Ceremony } from "../platform/components/documents/ceremony.tsx";
+import { CertificateMiniature } from "../platform/components/documents/certificate.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
+import { issuedMessages } from "../platform/messages/issued.messages.ts";
+import type { NominationView } from "./status.rules.ts";
+
+type Props = NominationView & { readonly award: NonNullable<NominationView["award"]> };
+
+export const AwardCeremony = ({ nomination, award }: Props) => {
+  const { language } = usePageContext();
+  const messages = issuedMessages[language];
+  const { number, date, verifyUrl } = award.certificate;
+  return (
+    <Ceremony
+      caption={messages.congratulations}
+      title={nomination.nominee.name}
+      lead={messages.awarded(getAward(nomination.award).name[language])}
+      facts={[
+        { label: messages.number, value: formatDecisionNumber(number) },
+        { label: messages.date, value: formatShortDate(date) },
+      ]}
+      miniature={<CertificateMiniature {...award} />}
+    >
+      <ButtonLink href={routes.nominationCertificatePdf(nomination.id)} download>
+        {messages.downloadCertificate}
+      </ButtonLink>
+      <ButtonLink href={new URL(verifyUrl).pathname} kind="secondary">
+        {messages.verify}
+      </ButtonLink>
+    </Ceremony>
+  );
+};

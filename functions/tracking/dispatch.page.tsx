@@ -1,0 +1,60 @@
+import { routes } from "../../schemas/routes/routes.ts";
+import { Button, ButtonLink } from "../platform/components/forms/button.tsx";
+import { CsrfField } from "../platform/components/forms/field.tsx";
+import { Notice } from "../platform/components/notice.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
+import {
+  formatCurrentEnding,
+  nominationMessages,
+} from "../nominations/dossier/nomination.messages.ts";
+import {
+  formatAnswerCitation,
+  formatSubmissionName,
+  submissionFactMessages,
+} from "../nominations/dossier/submission-facts.messages.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
+import type { NominationView } from "./status.rules.ts";
+
+/** Renders what the holder can do with a dossier that awaits its submission. */
+export const DispatchActions = ({ nomination, holders }: NominationView) => {
+  const { language, viewer } = usePageContext();
+  if (!holders.some(({ id }) => id === viewer?.person.id)) return null;
+  const messages = traceMessages[language].dispatch;
+  const query = new URLSearchParams({
+    alliance: nomination.allianceId,
+    season: nomination.seasonId,
+    kind: nomination.award === "COMMENDATION" ? "decision" : "proposal",
+  });
+  return (
+    <div class="acts">
+      <ButtonLink href={`${routes.submissions()}?${query.toString()}`}>{messages.send}</ButtonLink>
+      <form method="post" action={routes.openTask()}>
+        <CsrfField />
+        <input type="hidden" name="task" value="reconsider" />
+        <input type="hidden" name="subject" value={nomination.id} />
+        <Button kind="secondary">{messages.reconsider}</Button>
+      </form>
+    </div>
+  );
+};
+
+/** Renders to whom a nomination was sent, and then what they answered. */
+export const Proposed = ({ nomination }: NominationView) => {
+  const { language } = usePageContext();
+  const { provinceSubmission: submission, grantorAnswer: answer } = nomination;
+  const { grantedNext, notGrantedNext } = submissionFactMessages[language];
+  const answeredNext = answer?.award ? grantedNext : notGrantedNext;
+  return (
+    <Notice
+      kind={answer?.award ? "done" : "info"}
+      title={formatCurrentEnding(nomination, language)}
+    >
+      {answer ? (
+        <p>{formatAnswerCitation(answer, language)}.</p>
+      ) : (
+        submission && <p>{formatSubmissionName(submission, language)}.</p>
+      )}
+      <p>{answer ? answeredNext : nominationMessages[language].endedNext.proposed}</p>
+    </Notice>
+  );
+};

@@ -1,0 +1,179 @@
+import type { AmendmentSummary } from "../../schemas/decision.ts";
+import type { DossierVersion } from "../../schemas/files/dossier.ts";
+import type { MailRecord } from "../../schemas/messaging/mail.ts";
+import type { NominationEvent } from "../../schemas/nominations/event.ts";
+import type { Nomination } from "../../schemas/nominations/nomination.ts";
+import { type Language } from "../../schemas/primitives.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { findFreezeSeat } from "../platform/pure/permissions.ts";
+import { workingDaysBetween } from "../../schemas/values/working-days.ts";
+import type { Deps } from "../ports/deps.ts";
+import type { NominationStore } from "../ports/nominations/nominations.ts";
+import type { Registry } from "../ports/registry/registry.ts";
+import { extractConsultations } from "../nominations/questions/offices.rules.ts";
+import { buildChecklist, textEditedAt } from "../nominations/dossier/checklist.rules.ts";
+import { isEditable } from "../nominations/dossier/editing.rules.ts";
+import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
+import { findSignedPledge, findPledgeObstacles, prefetchPledge } from "../campaigns/find-pledge.ts";
+import { extractQuestions } from "../nominations/questions/questions.rules.ts";
+import { extractAnsweredObjections } from "../nominations/dossier/objections.rules.ts";
+import { loadScoringScale } from "../nominations/scores/scoring-scale.ts";
+import { listConfirmableFacts } from "../nominations/achievement-report/writing.rules.ts";
+import { getStageRoute } from "../nominations/stages/routes.rules.ts";
+import { type NominationStatus, buildProgressTrack } from "./status.rules.ts";
+import {
+  buildNominationTimeline,
+  isHistory,
+  type NominationTimelineEntry,
+  type TimelineNames,
+} from "./timeline/timeline.rules.ts";
+
+type StatusDeps = Pick<
+  Deps,
+  "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "registry"
+>;
+
+/**
+ * Loads a nomination's status by its id, with a timeline of every event and email. Throws `NotFound`
+ * unless the viewer may read it.
+ */
+export async function loadNominationStatus(
+  deps: StatusDeps,
+  viewer: Viewer,
+  id: string | undefined,
+  language: Language,
+): Promise<NominationStatus & { readonly timeline: readonly NominationTimelineEntry[] }> {
+  const nomination = await loadReadableNomination(deps, viewer, id);
+  const [status, mails] = await Promise.all([
+    loadStatusOf(deps, viewer, nomination, language),
+    loadPastMails(deps, nomination),
+  ]);
+  const isDesk = findFreezeSeat(viewer) !== undefined;
+  return {
+    ...status,
+    timeline: buildNominationTimeline(status.events, mails, status.names, language, isDesk),
+  };
+}
+
+/** Leaves out scheduled reminders, which are stored long before they are sent. */
+export async function loadPastMails(
+  { clock, mailRecords }: Pick<Deps, "clock" | "mailRecords">,
+  { id }: Nomination,
+): Promise<MailRecord[]> {
+  return (await mailRecords.listBySubject(id)).filter(({ at }) => at <= clock.now());
+}
+
+/** Loads the holder, route, checklist, versions and history of a nomination that the viewer may read. */
+export async function loadStatusOf(
+  deps: StatusDeps,
+  viewer: Viewer,
+  nomination: Nomination,
+  language: Language,
+): Promise<NominationStatus> {
+  const { nominations, registry, clock } = deps;
+  const { id, seasonId, ownerId, holder, award, state } = nomination;
+  const isDesk = findFreezeSeat(viewer) !== undefined;
+  const now = clock.now();
+  const [season, owner, files, events, versions, holders, amended] = await Promise.all([
+    registry.findSeason(seasonId),
+    registry.findOrganisation(ownerId),
+    nominations.listFiles(id),
+    nominations.listEvents(id),
+    loadRecentVersions(nominations, nomination),
+    holder ? registry.listSeatHolders(holder, toLocalDate(now)) : [],
+    loadAmendments(deps, nomination),
+    // Prefetched for the timeline, which names mostly these.
+    registry.findPeople((nomination.participants ?? []).map(({ personId }) => personId)),
+    registry.findOrganisations([nomination.allianceId, ...(holder ? [holder.organisationId] : [])]),
+    prefetchPledge(deps, nomination),
+  ]);
+  if (!season || !owner)
+    throw new NotFound(
+      `Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`,
+    );
+  const [names, scale, pledge, unpledged] = await Promise.all([
+    loadEventNames(registry)(events, holder ? [holder.organisationId] : []),
+    isEditable(nomination) ? loadScoringScale(deps, nomination) : undefined,
+    findSignedPledge(deps, season, owner),
+    state === "draft" ? findPledgeObstacles(deps, { season, award, owner }) : [],
+  ]);
+  return {
+    nomination,
+    season,
+    hasMissedSeason: state === "draft" && season.closes < toLocalDate(now),
+    owner,
+    pledge,
+    unpledged,
+    questions: extractQuestions(events),
+    consulted: extractConsultations(events, now),
+    objections: extractAnsweredObjections(events),
+    holder: holder && {
+      organisationName:
+        names.organisations.find((entry) => entry.id === holder.organisationId)?.name ?? "",
+      person: holders[0]?.person.name,
+      daysLeft: nomination.due === undefined ? undefined : workingDaysBetween(now, nomination.due),
+    },
+    trackSteps: buildProgressTrack(
+      nomination,
+      getStageRoute(nomination, season, owner).map(({ name }) => name),
+    ),
+    checklist: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
+    files,
+    facts: listConfirmableFacts(nomination, files, deps.hasher),
+    versions,
+    amended,
+    frozenBy: names.people.find((entry) => entry.id === nomination.frozen?.by)?.name ?? "",
+    holders: holders.map(({ person }) => person),
+    events,
+    names: { ...names, award },
+    history: buildNominationTimeline(
+      events.filter(isHistory),
+      [],
+      { ...names, award },
+      language,
+      isDesk,
+    ),
+  };
+}
+
+/** Loads the later decisions that amended this award, in order. */
+const loadAmendments = async (
+  { decisions }: Pick<Deps, "decisions">,
+  { id, state, decisionId }: Nomination,
+): Promise<readonly AmendmentSummary[]> => {
+  const decision =
+    state === "closed" && decisionId !== undefined ? await decisions.find(decisionId) : undefined;
+  return (decision?.amendedBy ?? []).filter(({ nominationIds }) => nominationIds.includes(id));
+};
+
+const loadRecentVersions = async (
+  { findDossier }: Pick<NominationStore, "findDossier">,
+  { id, dossierVersion }: Nomination,
+): Promise<DossierVersion[]> => {
+  const numbers = Array.from({ length: dossierVersion }, (_, index) => dossierVersion - index);
+  const found = await Promise.all(numbers.map((number) => findDossier(id, number)));
+  return found.filter((version) => version !== undefined);
+};
+
+/** Loads each person and organisation that the events refer to, once. */
+const loadEventNames =
+  (registry: Pick<Registry, "findPeople" | "findOrganisations">) =>
+  async (
+    events: readonly NominationEvent[],
+    alsoOrganisations: readonly string[],
+  ): Promise<TimelineNames> => {
+    const personIds = new Set(
+      events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : [])),
+    );
+    const organisationIds = events.flatMap(({ actor, facts }) => [
+      ...(actor.kind === "person" ? [actor.organisationId] : []),
+      ...(facts["organisation"] === undefined ? [] : [facts["organisation"]]),
+    ]);
+    const [people, organisations] = await Promise.all([
+      registry.findPeople([...personIds]),
+      registry.findOrganisations([...organisationIds, ...alsoOrganisations]),
+    ]);
+    return { people, organisations };
+  };

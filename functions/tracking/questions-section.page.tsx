@@ -1,0 +1,59 @@
+import { routes } from "../../schemas/routes/routes.ts";
+import { ButtonLink } from "../platform/components/forms/button.tsx";
+import { Fold } from "../platform/components/fold.tsx";
+import { traceMessages } from "./trace/trace.messages.ts";
+import { Notice } from "../platform/components/notice.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
+import {
+  ConsultationsSection,
+  PublicObjections,
+  QuestionList,
+} from "../nominations/dossier/view/questions.page.tsx";
+import { questionMessages } from "../nominations/questions/questions.messages.ts";
+import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
+
+/** Renders a notice that links an officer to an unanswered question, if there is one. */
+export const OpenQuestionNotice = (view: NominationView) => {
+  const { language } = usePageContext();
+  const { nomination } = view;
+  const messages = questionMessages[language];
+  return hasQuestionToAnswer(view) ? (
+    <Notice kind="warning" title={messages.waitsTitle}>
+      <ButtonLink href={routes.nominationQuestions(nomination.id)}>{messages.goOn}</ButtonLink>
+    </Notice>
+  ) : null;
+};
+
+/**
+ * Renders a nomination's questions, office consultations and objections, with links for reviewers
+ * to ask.
+ */
+export const QuestionsSection = ({ nomination, questions, is, ...view }: NominationView) => {
+  const { language } = usePageContext();
+  const { consulted, objections } = view;
+  const messages = questionMessages[language];
+  const canAsk = !is.owner && (is.reviewer || is.desk) && nomination.state === "in-stage";
+  const askUrl = routes.nominationQuestions(nomination.id);
+  const { folds } = traceMessages[language];
+  const asked = [...questions, ...consulted];
+  const count = asked.length + objections.length;
+  if (count === 0 && !canAsk && !nomination.published) return null;
+  const openCount = asked.filter(({ answer }) => !answer).length;
+  return (
+    <Fold title={folds.opinions} result={folds.open(count, openCount)}>
+      {(questions.length > 0 || canAsk) && (
+        <section aria-labelledby="questions">
+          <h2 id="questions">{messages.title}</h2>
+          {questions.length > 0 && <QuestionList questions={questions} />}
+          {canAsk && (
+            <p>
+              <a href={askUrl}>{messages.ask}</a>
+            </p>
+          )}
+        </section>
+      )}
+      <ConsultationsSection consulted={consulted} askAt={canAsk ? askUrl : undefined} />
+      <PublicObjections objections={objections} published={nomination.published} />
+    </Fold>
+  );
+};

@@ -1,0 +1,179 @@
+import { shortAwardName } from "../../schemas/catalogue/awards.ts";
+import { proposedAward } from "../../schemas/rules/registry/cluster.rules.ts";
+import { slots } from "../../schemas/catalogue/documents/slots.ts";
+import type { DossierVersion } from "../../schemas/files/dossier.ts";
+import { Fold } from "../platform/components/fold.tsx";
+import { FileList, FileRow } from "../platform/components/documents/file-list.tsx";
+import { Layout, PageHead } from "../platform/components/layout.tsx";
+import { Notice } from "../platform/components/notice.tsx";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../schemas/values/dates.ts";
+import { routes } from "../../schemas/routes/routes.ts";
+import { FreezeFacts } from "../nominations/dossier/view/freeze-facts.page.tsx";
+import { activeFreeze, onHoldSince } from "../nominations/eligibility/freeze.rules.ts";
+import { freezeMessages } from "../nominations/eligibility/freeze.messages.ts";
+import { AnswerObjectionLink } from "../nominations/dossier/view/questions.page.tsx";
+import { UnpledgedNotice } from "../nominations/dossier/view/unpledged.page.tsx";
+import { UnlistedNotice } from "../nominations/dossier/view/unlisted.page.tsx";
+import { filesOfVersion } from "../nominations/documents/file-order.rules.ts";
+import { QuestionsSection, OpenQuestionNotice } from "./questions-section.page.tsx";
+import { HistoryCard } from "./timeline/history.page.tsx";
+import { DossierTasks, DossierTasksFold } from "./dossier-tasks.page.tsx";
+import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
+import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
+import { StatusSummary } from "./status.page.tsx";
+import type { NominationView } from "./status.rules.ts";
+import { FactConfirmationSection } from "./written-facts.page.tsx";
+import { SummaryCard } from "../nominations/dossier/view/summary-card.page.tsx";
+import { DossierTrack } from "./track.page.tsx";
+import { VerifyCard } from "../platform/components/documents/verify-card.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
+import { AwardCeremony } from "./award.page.tsx";
+import { AlreadyRemindedNotice } from "../work/stalls/reminded.page.tsx";
+
+/** Renders a nomination's page: its status, next action and track, then its content and history. */
+export const ShowNominationPage = (view: NominationView) => {
+  const { language } = usePageContext();
+  const { nomination, season, notice, is, award } = view;
+  const messages = nominationMessages[language];
+  const noticeMessages = { ...messages.said, ...freezeMessages[language].said };
+  const isReturned = nomination.state === "returned";
+  const editable = nomination.state === "draft" || isReturned;
+  return (
+    <Layout title={nomination.nominee.name} width="board">
+      {notice && (
+        <Notice
+          kind={
+            ["sealed", "changed", "nobody", "unheld", "enough"].includes(notice)
+              ? "warning"
+              : "done"
+          }
+          title={noticeMessages[notice].title}
+        >
+          <p>{noticeMessages[notice].next}</p>
+        </Notice>
+      )}
+      {view.remindedBefore && <AlreadyRemindedNotice mails={view.remindedBefore} />}
+      {award && view.amended.length > 0 && <StatusSummary {...view} />}
+      {award ? (
+        <AwardCeremony {...view} award={award} />
+      ) : (
+        <PageHead
+          title={nomination.nominee.name}
+          caption={`${shortAwardName(proposedAward(nomination))[language]} · ${season.name}`}
+        />
+      )}
+      <FrozenNotice {...view} />
+      {is.owner && <UnlistedNotice unit={view.owner} />}
+      {is.owner && <UnpledgedNotice obstacles={view.unpledged} canRegister={!is.writer} hasDraft />}
+      <OpenQuestionNotice {...view} />
+      <div class="card">
+        {!award && (
+          <div
+            class={`status ${isReturned ? "is-returned" : view.trace?.stall ? "is-stalled" : ""}`}
+          >
+            <StatusSummary {...view} />
+            {is.owner && isReturned && <DossierTasks {...view} />}
+          </div>
+        )}
+        <DossierTrack {...view} />
+      </div>
+      <div class="dossier">
+        <div>
+          {is.owner && nomination.state === "draft" && <DossierTasks {...view} />}
+          {is.owner && editable && <FactConfirmationSection {...view} />}
+          <SummaryCard
+            merit={nomination.merit}
+            scores={nomination.scoreSheet}
+            appraisedScore={nomination.appraisedScore}
+          />
+          <DocumentsCard {...view} />
+          <div class="card">
+            {is.owner && isReturned && <DossierTasksFold {...view} />}
+            <NominationFacts {...view} />
+            <QuestionsSection {...view} />
+            <SubmittedVersions {...view} />
+          </div>
+        </div>
+        <div>
+          {award && <VerifyCard url={award.certificate.verifyUrl} code={award.code} />}
+          <HistoryCard {...view} />
+        </div>
+      </div>
+      {is.owner &&
+        nomination.state !== "closed" &&
+        (!is.writer || nomination.state === "draft") && (
+          <p>
+            <a href={routes.nominationWithdraw(nomination.id)}>
+              {nomination.state === "draft" ? messages.discard : messages.withdraw}
+            </a>
+          </p>
+        )}
+    </Layout>
+  );
+};
+
+/** Renders the notice that a nomination is on hold. Only the desk sees the grounds. */
+const FrozenNotice = (view: NominationView) => {
+  const { language } = usePageContext();
+  const { nomination, is } = view;
+  const frozen = activeFreeze(nomination);
+  const at = onHoldSince(nomination);
+  if (at === undefined) return null;
+  const messages = freezeMessages[language];
+  const since = formatLongDate(toLocalDate(at), language);
+  const [fact, ...advice] = is.owner ? messages.notice.owner(since) : messages.notice.others(since);
+  // Omit the advice to call the desk when the viewer is the desk.
+  const lines = is.desk && !is.owner ? [fact] : [fact, ...advice];
+  return (
+    <>
+      <Notice kind="info" title={messages.notice.title}>
+        {lines.map((line) => (
+          <p>{line}</p>
+        ))}
+        {is.owner && nomination.state === "returned" && <p>{messages.notice.ownerReturned}</p>}
+        {is.desk && <AnswerObjectionLink nomination={nomination} />}
+      </Notice>
+      {is.desk && frozen && <FreezeFacts frozen={frozen} by={view.frozenBy} />}
+    </>
+  );
+};
+
+/** Renders each submitted version with its files; nothing while there is only one. */
+const SubmittedVersions = (view: NominationView) => {
+  const { language } = usePageContext();
+  const { versions } = view;
+  const messages = nominationMessages[language];
+  return versions.length < 2 ? null : (
+    <Fold title={`${messages.versions}: ${versions.length}`}>
+      {versions.map((version) => (
+        <details>
+          <summary>
+            {messages.versionTitle(version.number, formatDateTime(version.submittedAt, language))}
+          </summary>
+          <VersionFiles {...view} version={version} />
+        </details>
+      ))}
+    </Fold>
+  );
+};
+
+const VersionFiles = ({
+  nomination,
+  files,
+  version,
+}: NominationView & { readonly version: DossierVersion }) => {
+  const { language } = usePageContext();
+  return (
+    <FileList>
+      {filesOfVersion(version, files).map((file) => (
+        <FileRow
+          name={file.name}
+          slot={slots[file.slot][language]}
+          href={routes.nominationFile(nomination.id, file.id)}
+          bytes={file.size}
+          version={version.number}
+        />
+      ))}
+    </FileList>
+  );
+};

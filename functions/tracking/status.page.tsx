@@ -1,0 +1,186 @@
+import { missedSeasonMessages } from "./missed-season.messages.ts";
+import { slots } from "../../schemas/catalogue/documents/slots.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
+import { DueDate, TraceSection } from "./trace/trace.page.tsx";
+import { Notice } from "../platform/components/notice.tsx";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { lacksCluster } from "../../schemas/rules/registry/cluster.rules.ts";
+import { isFrozen } from "../nominations/eligibility/freeze.rules.ts";
+import {
+  verifyPathForCitation,
+  formatDecisionNumber,
+} from "../../schemas/rules/decisions/decision-number.rules.ts";
+import { routes } from "../../schemas/routes/routes.ts";
+import { awaitsDispatch, getStageTitles } from "../../schemas/rules/provincial.rules.ts";
+import {
+  amendmentMessages,
+  nominationMessages,
+} from "../nominations/dossier/nomination.messages.ts";
+import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
+import { Fold } from "../platform/components/fold.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
+import { DispatchActions, Proposed } from "./dispatch.page.tsx";
+
+/** Renders a nomination's status: its state, holder, due date and next stage. */
+export const StatusSummary = (view: NominationView) => {
+  switch (view.nomination.state) {
+    case "draft":
+      return <Draft {...view} />;
+    case "returned":
+      return <Returned {...view} />;
+    case "in-stage":
+      return <InStage {...view} />;
+    case "closed":
+      return view.nomination.ending === "proposed" ? <Proposed {...view} /> : <Closed {...view} />;
+  }
+};
+
+const Draft = ({ season, is, hasMissedSeason }: NominationView) => {
+  const { language } = usePageContext();
+  const messages = nominationMessages[language];
+  if (hasMissedSeason) {
+    const { title, next, nextInProvince } = missedSeasonMessages[language];
+    return (
+      <Notice kind="warning" title={title(formatLongDate(season.closes, language))}>
+        <p>{season.allianceId === undefined ? next : nextInProvince}</p>
+      </Notice>
+    );
+  }
+  return is.owner ? (
+    <>
+      <h2>{messages.draftTitle}</h2>
+      <p>{messages.draftLead(formatLongDate(season.closes, language))}</p>
+    </>
+  ) : (
+    <h2>{messages.prepare}</h2>
+  );
+};
+
+const Returned = (view: NominationView) => {
+  const { language } = usePageContext();
+  const { nomination, history, trace, is, now } = view;
+  const messages = nominationMessages[language];
+  const { returnReasons, route, current } = nomination;
+  const stage = route[current];
+  const returned = history.find(({ kind }) => kind === "returned");
+  const returnedOn = formatLongDate(toLocalDate(nomination.since), language);
+  return (
+    <>
+      {(!is.owner || is.desk) && <TraceSection {...view} />}
+      <section aria-labelledby="returned">
+        <h2 id="returned">
+          {messages.returnedTitle}
+          {returnReasons.length > 0 && `. ${traceMessages[language].toFix(returnReasons.length)}`}
+        </h2>
+        {returnReasons.map(({ slot, reason }) => (
+          <p class="as-typed">
+            {slot !== undefined && <strong>{slots[slot][language]}: </strong>}“{reason}”
+          </p>
+        ))}
+        <p class="facts">{returned?.by ? `${returned.by}, ${returnedOn}` : returnedOn}</p>
+        {is.owner && trace?.deadline && (
+          <p>
+            {traceMessages[language].due} <DueDate deadline={trace.deadline} now={now} />
+          </p>
+        )}
+        {is.owner && stage && (
+          <p>{messages.returnedLead(getStageTitles(stage.name, nomination).title[language])}</p>
+        )}
+        <p>
+          <a href={routes.nominationReturnNoticePdf(nomination.id, nomination.visit)}>
+            {messages.returnNotice}
+          </a>
+        </p>
+      </section>
+    </>
+  );
+};
+
+const InStage = (view: NominationView) => {
+  const { language } = usePageContext();
+  const { nomination, season, holder, is } = view;
+  const messages = nominationMessages[language];
+  const next = nomination.route[nomination.current + 1];
+  const hasNothingToDo = is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination);
+  return (
+    <>
+      {hasNothingToDo && <h2>{messages.ownerRests}</h2>}
+      {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
+      {hasNothingToDo && (
+        <p class="muted">
+          {next && `${messages.next(getStageTitles(next.name, nomination).title[language])} `}
+          {messages.ownerRestsNext}
+        </p>
+      )}
+      {hasNothingToDo && !is.desk && !view.trace?.stall ? (
+        <Fold title={traceMessages[language].folds.holder}>
+          <TraceSection {...view} />
+        </Fold>
+      ) : (
+        <TraceSection {...view} />
+      )}
+      {lacksCluster(nomination) && (
+        <Notice kind="info" title={messages.noCluster(season.year)}>
+          <p>{messages.noClusterNext}</p>
+          {is.desk && (
+            <p>
+              <a href={`${routes.registry()}?year=${season.year}#clusters`}>
+                {messages.seeClusters}
+              </a>
+            </p>
+          )}
+        </Notice>
+      )}
+      {awaitsDispatch(nomination) ? (
+        <DispatchActions {...view} />
+      ) : (
+        is.reviewer &&
+        !is.owner &&
+        nomination.holder?.role === "reviewer" && <p>{messages.reviewByMail}</p>
+      )}
+    </>
+  );
+};
+
+const Closed = ({ nomination, amended }: NominationView) => {
+  const { language } = usePageContext();
+  const messages = nominationMessages[language];
+  const ending = nomination.ending ?? "lapsed";
+  const number = nomination.decisionNumber;
+  const revoked = amended.some(({ act }) => act === "revoke");
+  const title = revoked ? amendmentMessages[language].revokedAward : messages.ended[ending];
+  return (
+    <Notice kind={revoked ? "warning" : ending === "decided" ? "done" : "info"} title={title}>
+      {nomination.endingReason !== undefined && (
+        <p class="as-typed">
+          {messages.reason}: {nomination.endingReason}
+        </p>
+      )}
+      {!revoked && <p>{messages.endedNext[ending]}</p>}
+      {number !== undefined && (
+        <p>
+          <a href={verifyPathForCitation(number, toLocalDate(nomination.since))}>
+            {messages.seeDecision(number)}
+          </a>
+        </p>
+      )}
+      {ending === "decided" && !revoked && (
+        <p>
+          <a href={routes.nominationCertificatePdf(nomination.id)}>{messages.certificate}</a>
+        </p>
+      )}
+      {amended.map((amendment) => (
+        <p>
+          {amendmentMessages[language].amendedBy[amendment.act]}{" "}
+          <a href={verifyPathForCitation(formatDecisionNumber(amendment.number), amendment.date)}>
+            {amendmentMessages[language].related(
+              formatDecisionNumber(amendment.number),
+              formatShortDate(amendment.date),
+            )}
+          </a>
+          .
+        </p>
+      ))}
+    </Notice>
+  );
+};

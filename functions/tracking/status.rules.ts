@@ -1,0 +1,141 @@
+import type { StageName } from "../../schemas/catalogue/stages.ts";
+import type { AmendmentSummary } from "../../schemas/decision.ts";
+import type { DossierFile, DossierVersion } from "../../schemas/files/dossier.ts";
+import type { NominationEvent } from "../../schemas/nominations/event.ts";
+import type { Instant } from "../../schemas/primitives.ts";
+import type { Trace } from "./trace/trace.rules.ts";
+import type { MailRecord } from "../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../schemas/nominations/nomination.ts";
+import type { Pledge } from "../../schemas/registry/pledge.ts";
+import type { Organisation, Person, Season } from "../../schemas/registry/registry.ts";
+import type { OfficeConsultation } from "../nominations/questions/offices.rules.ts";
+import type { Checklist } from "../nominations/dossier/checklist.rules.ts";
+import type { AnsweredObjection } from "../nominations/dossier/objections.rules.ts";
+import type { Question } from "../nominations/questions/questions.rules.ts";
+import type { NominationObstacle } from "../nominations/eligibility/eligibility.rules.ts";
+import type { ConfirmableFact } from "../nominations/achievement-report/writing.rules.ts";
+import type { NominationTimelineEntry, TimelineNames } from "./timeline/timeline.rules.ts";
+import type { CertificatesDocument } from "../../schemas/documents/certificate-document.ts";
+import type { QrCodeShape } from "../../schemas/documents/document.ts";
+
+/** A nomination's current status, with its related records and history. */
+export type NominationStatus = {
+  readonly nomination: Nomination;
+  readonly season: Season;
+  /** It is a draft, and its season no longer accepts dossiers. */
+  readonly hasMissedSeason: boolean;
+  readonly owner: Organisation;
+  /** The owner's pledge for the year. */
+  readonly pledge: Pledge | undefined;
+  /** Why a draft is waiting for a pledge; empty if none is needed. */
+  readonly unpledged: readonly NominationObstacle[];
+  /** Questions to the nominating unit. */
+  readonly questions: readonly Question[];
+  /** Questions to outside offices about the nominee. */
+  readonly consulted: readonly OfficeConsultation[];
+  /** Public objections that the desk has answered. */
+  readonly objections: readonly AnsweredObjection[];
+  readonly holder:
+    | {
+        readonly organisationName: string;
+        readonly person: string | undefined;
+        readonly daysLeft: number | undefined;
+      }
+    | undefined;
+  /** Name of the person who froze the nomination; empty if it is not frozen. */
+  readonly frozenBy: string;
+  readonly trackSteps: readonly TrackStep[];
+  readonly checklist: Checklist;
+  readonly files: readonly DossierFile[];
+  /**
+   * Confirmation status of a dossier written on the cooperative's behalf; empty if the cooperative
+   * wrote it.
+   */
+  readonly facts: readonly ConfirmableFact[];
+  readonly versions: readonly DossierVersion[];
+  /** Later decisions that amended the award. */
+  readonly amended: readonly AmendmentSummary[];
+  /** The people who must act next. */
+  readonly holders: readonly Person[];
+  readonly events: readonly NominationEvent[];
+  /** Those whom the events name. */
+  readonly names: TimelineNames;
+  /** The timeline without emails and routine automatic steps. */
+  readonly history: readonly NominationTimelineEntry[];
+};
+
+/** The action just completed, passed as `?said=` and shown as a notice on the nomination's page. */
+export type NominationNotice =
+  | "submitted"
+  | "withdrawn"
+  | "saved"
+  | "sealed"
+  | "reminded"
+  | "unheld"
+  | "enough"
+  | "changed"
+  | "frozen"
+  | "unfrozen"
+  | "asked"
+  | "nobody"
+  | "headAsked"
+  | "confirmed";
+
+export type NominationView = NominationStatus & {
+  readonly now: Instant;
+  /** Empty unless the viewer is the desk. */
+  readonly mails: readonly MailRecord[];
+  /** Undefined for a draft or a closed nomination. */
+  readonly trace: Trace | undefined;
+  /**
+   * The viewer's roles towards the nomination. `owner` is also true for a person who writes it on
+   * the cooperative's behalf.
+   */
+  readonly is: Readonly<Record<"owner" | "writer" | "desk" | "reviewer", boolean>>;
+  /** The certificate of an award that stands, and the QR code that verifies it. */
+  readonly award?:
+    | { readonly certificate: CertificatesDocument; readonly code: QrCodeShape }
+    | undefined;
+  readonly notice: NominationNotice | undefined;
+  /** Reminders already sent today to the people whom the desk just tried to remind. */
+  readonly remindedBefore: readonly MailRecord[] | undefined;
+};
+
+/** Checks whether the viewer is an officer with an unanswered question on this nomination. */
+export const hasQuestionToAnswer = ({ nomination, questions, is }: NominationView): boolean =>
+  is.owner &&
+  !is.writer &&
+  nomination.state !== "closed" &&
+  questions.some(({ answer }) => !answer);
+
+/** One step of a nomination's progress track. `prepare` is the cooperative's own preparation. */
+type TrackStep = {
+  readonly stage: StageName | "prepare";
+  readonly state: "done" | "current" | "todo" | "stopped";
+};
+
+/**
+ * Builds the progress track of a nomination along its route, which for a draft is the planned
+ * route.
+ */
+export const buildProgressTrack = (
+  { state, ending, current, dossierVersion }: Nomination,
+  route: readonly StageName[],
+): readonly TrackStep[] => {
+  const submitted = dossierVersion > 0;
+  const prepareState = (): TrackStep["state"] => {
+    if (state === "draft" || state === "returned") return "current";
+    return submitted ? "done" : "stopped";
+  };
+  const stageState = (index: number): TrackStep["state"] => {
+    if (ending === "decided" || ending === "proposed") return "done";
+    if (!submitted) return "todo";
+    if (index < current) return "done";
+    if (index > current) return "todo";
+    return state === "closed" ? "stopped" : state === "returned" ? "todo" : "current";
+  };
+  return [
+    { stage: "prepare", state: prepareState() },
+    ...route.map((stage, index) => ({ stage, state: stageState(index) })),
+  ];
+};

@@ -1,0 +1,41 @@
+import { Fold } from "../../platform/components/fold.tsx";
+import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { nominationMessages } from "../../nominations/dossier/nomination.messages.ts";
+import type { NominationView } from "../status.rules.ts";
+import { buildMailEntries, type NominationTimelineEntry } from "./timeline.rules.ts";
+import { traceMessages } from "../trace/trace.messages.ts";
+
+const shownDraftEntries = 4;
+
+/** Renders what people did with a nomination and, for the desk, the emails about it. */
+export const HistoryCard = ({ history, mails }: NominationView) => {
+  const { language } = usePageContext();
+  const { folds } = traceMessages[language];
+  const bouncedCount = mails.filter(({ state }) => state === "bounced").length;
+  // The entries before the first submission are many and small: each file, each edit.
+  const submitted = history.findLastIndex(({ kind }) => kind === "submitted");
+  const shown = submitted === -1 ? shownDraftEntries : submitted + 1;
+  if (history.length === 0) return null;
+  return (
+    <div class="card">
+      <h2>{nominationMessages[language].history}</h2>
+      <Timeline items={history.slice(0, shown).map(toTimelineItem)} />
+      {history.length > shown && (
+        <Fold title={folds.earlier(history.length - shown)}>
+          <Timeline items={history.slice(shown).map(toTimelineItem)} />
+        </Fold>
+      )}
+      {mails.length > 0 && (
+        <Fold title={folds.mails} result={folds.mailCount(mails.length, bouncedCount)}>
+          <Timeline items={buildMailEntries(mails, language).map(toTimelineItem)} />
+        </Fold>
+      )}
+    </div>
+  );
+};
+
+const toTimelineItem = ({ lines, ...entry }: NominationTimelineEntry): TimelineItem => ({
+  ...entry,
+  ...(lines.length > 0 && { detail: lines.join("\n") }),
+});

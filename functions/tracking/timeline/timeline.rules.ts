@@ -1,0 +1,206 @@
+import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { isSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
+import { isStage, getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import { FreezeKind, FreezeOutcome } from "../../../schemas/nominations/freeze.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
+import type { Instant, Language } from "../../../schemas/primitives.ts";
+import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { parseOfficeVerdict } from "../../nominations/questions/offices.rules.ts";
+import { officeMessages } from "../../nominations/questions/offices.messages.ts";
+import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
+import { writingMessages } from "../../nominations/achievement-report/writing.messages.ts";
+import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
+import { timelineMessages } from "./timeline.messages.ts";
+import { SubmissionKind } from "../../../schemas/submissions/submission-reference.ts";
+import {
+  formatSubmissionName,
+  submissionFactMessages,
+} from "../../nominations/dossier/submission-facts.messages.ts";
+import { revealsBallots } from "../../nominations/dossier/view/stage-results.rules.ts";
+
+export type NominationTimelineEntry = {
+  readonly at: Instant;
+  /** Absent for an email. */
+  readonly kind?: NominationEvent["kind"];
+  readonly title: string;
+  readonly by?: string;
+  readonly lines: readonly string[];
+};
+
+export type TimelineNames = {
+  /** Selects the titles of the stages. */
+  readonly award?: AwardCode;
+  readonly people: readonly { readonly id: string; readonly name: string }[];
+  readonly organisations: readonly { readonly id: string; readonly name: string }[];
+};
+
+/**
+ * Merges a nomination's events and emails into one timeline, newest first. The grounds of a freeze
+ * are included only `forDesk`.
+ */
+export const buildNominationTimeline = (
+  events: readonly NominationEvent[],
+  mails: readonly MailRecord[],
+  names: TimelineNames,
+  language: Language,
+  forDesk = false,
+): readonly NominationTimelineEntry[] =>
+  [
+    ...events.map((event) => {
+      const entry = eventEntry(event, names, language);
+      return forDesk
+        ? { ...entry, lines: [...entry.lines, ...freezeLines(event, language)] }
+        : entry;
+    }),
+    ...mails.map((mail) => mailEntry(mail, language)),
+  ]
+    .map((entry, index) => ({ told: entry, at: index }))
+    .sort((a, b) => (a.told.at === b.told.at ? b.at - a.at : a.told.at < b.told.at ? 1 : -1))
+    .map(({ told: entry }) => entry);
+
+/** Automatic steps whose result the page states elsewhere. */
+const routineKinds: ReadonlySet<NominationEvent["kind"]> = new Set([
+  "stage-opened",
+  "stage-escalated",
+  "mail-bounced",
+  "closed",
+]);
+
+/** Checks whether an event belongs in the history that people read. */
+export const isHistory = ({ kind }: NominationEvent): boolean => !routineKinds.has(kind);
+
+/** Formats a nomination's emails, newest first. */
+export const buildMailEntries = (
+  mails: readonly MailRecord[],
+  language: Language,
+): readonly NominationTimelineEntry[] =>
+  mails.map((mail) => mailEntry(mail, language)).toSorted((a, b) => b.at.localeCompare(a.at));
+
+const eventEntry = (
+  event: NominationEvent,
+  names: TimelineNames,
+  language: Language,
+): NominationTimelineEntry => ({
+  at: event.at,
+  kind: event.kind,
+  title: eventTitle(event, language),
+  by: actorName(event, names, language),
+  lines: eventLines(event, names, language),
+});
+
+const mailEntry = (
+  { at, subject, name, state }: MailRecord,
+  language: Language,
+): NominationTimelineEntry => {
+  const messages = timelineMessages[language];
+  return {
+    at,
+    title: messages.mailTo(name),
+    lines: [messages.mail(subject, messages.mailStates[state])],
+  };
+};
+
+const actorName = (
+  { actor }: NominationEvent,
+  names: TimelineNames,
+  language: Language,
+): string => {
+  if (actor.kind === "system") return timelineMessages[language].system;
+  if (actor.kind === "body") return actor.name;
+  const person = names.people.find(({ id }) => id === actor.personId)?.name;
+  const organisationName = names.organisations.find(({ id }) => id === actor.organisationId)?.name;
+  return [person, organisationName].filter((part) => part !== undefined).join(", ");
+};
+
+const eventTitle = ({ kind, facts }: NominationEvent, language: Language): string => {
+  const messages = timelineMessages[language];
+  const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts["kind"]).data;
+  return paper ? messages.sent[paper] : messages.events[kind];
+};
+
+const eventLines = (
+  { kind, facts }: NominationEvent,
+  { organisations, award }: TimelineNames,
+  language: Language,
+): string[] => {
+  const messages = timelineMessages[language];
+  const { stage, organisation, due, slot, name, reason, refusal, version, formerName, number } =
+    facts;
+  const organisationName = organisations.find(({ id }) => id === organisation)?.name;
+  const verdict = parseOfficeVerdict(facts["verdict"]);
+  const lines = [
+    slot !== undefined && isSlot(slot) && name !== undefined
+      ? messages.file(slots[slot][language], name)
+      : undefined,
+    stage !== undefined && isStage(stage)
+      ? messages.stage(
+          (award === undefined ? getStageRule(stage) : getStageTitles(stage, { award })).title[
+            language
+          ],
+        )
+      : undefined,
+    organisationName === undefined ? undefined : messages.with(organisationName),
+    due === undefined || Number.isNaN(Date.parse(due))
+      ? undefined
+      : messages.due(formatShortDate(toLocalDate(due))),
+    number === undefined ? undefined : messages.decision(number),
+    facts["head"] === undefined ? undefined : messages.head(facts["head"]),
+    facts["facts"] ? messages.confirmed(factNames(facts["facts"], language)) : undefined,
+    facts["score"] === undefined || kind === "stage-approved"
+      ? undefined
+      : messages.score(facts["score"]),
+    kind === "submission-issued"
+      ? formatSubmissionName(
+          {
+            kind: SubmissionKind.safeParse(facts["kind"]).data,
+            number: facts["submissionNumber"] ?? "",
+            date: facts["date"] ?? "",
+          },
+          language,
+        )
+      : undefined,
+    facts["answerCitation"],
+    facts["through"] === "mailed-link" ? submissionFactMessages[language].throughLink : undefined,
+    facts["office"],
+    verdict && officeMessages[language].verdicts[verdict],
+    facts["question"] ?? facts["answer"],
+    refusal === undefined ? undefined : messages.reason(describeFileRefusal(refusal, language).why),
+    reason === undefined || reason === "" || revealsBallots(facts)
+      ? undefined
+      : messages.reason(reason),
+    facts["chair"] === undefined
+      ? undefined
+      : messages.chair(facts["chair"], facts["chairReason"] ?? ""),
+    version === undefined || !kind.includes("submitted") ? undefined : messages.version(version),
+    formerName === undefined || name === undefined ? undefined : messages.renamed(formerName, name),
+  ];
+  return lines.filter((line) => line !== undefined).filter((line) => line !== "");
+};
+
+const factNames = (names: string, language: Language): string =>
+  FactName.options
+    .filter((name) => names.split(" ").includes(name))
+    .map((name) => writingMessages[language].facts[name])
+    .join(", ");
+
+/** Formats the desk-only details of a freeze event: kind, document, outcome and note. */
+const freezeLines = (
+  { kind, facts }: Pick<NominationEvent, "kind" | "facts">,
+  language: Language,
+): string[] => {
+  if (kind !== "frozen" && kind !== "unfrozen") return [];
+  const messages = freezeMessages[language];
+  const freezeKind = FreezeKind.safeParse(facts["freeze"]);
+  const outcome = FreezeOutcome.safeParse(facts["outcome"]);
+  const { paper, note } = facts;
+  const noteLabel = messages.note[kind === "frozen" ? "freeze" : "lift"];
+  return [
+    ...(freezeKind.success ? [`${messages.kind}: ${messages.kinds[freezeKind.data]}`] : []),
+    ...(paper === undefined ? [] : [`${messages.paper}: ${paper}`]),
+    ...(outcome.success ? [`${messages.outcome}: ${messages.outcomes[outcome.data]}`] : []),
+    ...(note === undefined ? [] : [`${noteLabel}: ${note}`]),
+  ];
+};

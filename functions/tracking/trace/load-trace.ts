@@ -1,0 +1,86 @@
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { NominationStatus } from "../status.rules.ts";
+import type { HolderContact, Trace } from "./trace.rules.ts";
+import { listHelpActions } from "../../work/stalls/help.rules.ts";
+import { findQueueHead, loadWaits, type WaitDeps } from "../../work/stalls/load-waits.ts";
+import { detectStall, findCurrentStall } from "../../work/stalls/stall.rules.ts";
+
+/**
+ * Works out where a nomination waits and why, from its records as they are now. Its reads run
+ * alongside those of `pendingStatus`. Undefined for a draft or a closed nomination.
+ */
+export async function loadTrace(
+  deps: WaitDeps & Pick<Deps, "stalls">,
+  viewer: Viewer,
+  nomination: Nomination,
+  pendingStatus: Promise<NominationStatus>,
+): Promise<Trace | undefined> {
+  const { id, state, holder } = nomination;
+  if (state === "draft" || state === "closed") return undefined;
+  const now = deps.clock.now();
+  const isDesk = findDeskSeat(viewer) !== undefined;
+  const pendingMails = isDesk ? deps.mailRecords.listLatestUndelivered(now) : undefined;
+  const [status, [loaded], mails, recorded, queueHead] = await Promise.all([
+    pendingStatus,
+    loadWaits(
+      deps,
+      [nomination],
+      pendingMails && {
+        undelivered: pendingMails.then(({ undelivered }) => undelivered),
+        withReminders: true,
+      },
+    ),
+    pendingMails,
+    isDesk ? deps.stalls.findMany([id]) : [],
+    isDesk && holder?.role === "cluster-voter" ? findQueueHead(deps, nomination) : undefined,
+  ]);
+  if (!loaded) return undefined;
+  const wait = {
+    ...loaded,
+    events: status.events,
+    areMailsCut: mails?.isCut,
+    stall: findCurrentStall(recorded, nomination),
+  };
+  const { work, vote, decision } = wait;
+  const stall = detectStall(wait, now);
+  const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
+  const returnTo = routes.nomination(id);
+  return {
+    work,
+    people: listContacts(viewer, status),
+    since: work?.since ?? nomination.since,
+    deadline: work?.blockedBy === "hold" ? undefined : work?.deadline,
+    remindedAt:
+      work?.kind === "sign"
+        ? decision?.remindedAt
+        : status.events.findLast(({ kind, at }) => kind === "reminded" && at >= nomination.since)
+            ?.at,
+    stall,
+    session: vote?.session,
+    voteObstacle:
+      work?.blockedBy === "campaign" || work?.blockedBy === "voters" ? work.blockedBy : undefined,
+    actions: isDesk
+      ? listHelpActions({ wait, stall, queueHead, isAdministrator, returnTo, now })
+      : [],
+  };
+}
+
+/** The desk may contact every holder, and a province its own cooperatives. Others see only names. */
+const listContacts = (
+  viewer: Viewer,
+  { nomination, holders, owner: { joining } }: NominationStatus,
+): HolderContact[] => {
+  const isEntitled =
+    findDeskSeat(viewer) !== undefined ||
+    (nomination.holder?.role === "officer" &&
+      findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined);
+  return holders.map(({ id, name, email, phone }) =>
+    isEntitled
+      ? { name, email, phone: phone ?? (joining?.personId === id ? joining.phone : undefined) }
+      : { name },
+  );
+};

@@ -1,0 +1,147 @@
+import type { Instant, Language } from "../../../schemas/primitives.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
+import { formatLongDate, formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { ActionList } from "../../platform/components/action-list.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
+import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { uiMessages } from "../../platform/messages/ui.messages.ts";
+import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
+import { activeFreeze } from "../../nominations/eligibility/freeze.rules.ts";
+import type { NominationView } from "../status.rules.ts";
+import { traceMessages } from "./trace.messages.ts";
+import { describeWait, type HolderContact } from "./trace.rules.ts";
+import type { Deadline } from "../../../schemas/work/obligation.ts";
+import { labelHelpActions } from "../../work/stalls/help.rules.ts";
+import { formatStallReason } from "../../work/stalls/stalls.messages.ts";
+import { PhoneLink } from "../../platform/components/phone-link.tsx";
+
+const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
+
+/** Renders why a nomination waits, with whom, since and until when, and what the desk can do. */
+export const TraceSection = (view: NominationView) => {
+  const { language } = usePageContext();
+  const { nomination, holder, trace, is, now } = view;
+  if (!trace) return null;
+  const messages = traceMessages[language];
+  const { people, since, remindedAt, deadline, stall, session, voteObstacle, actions } = trace;
+  const stage = nomination.route[nomination.current];
+  const rows: readonly SummaryRow[] = [
+    {
+      label: messages.stage,
+      value:
+        nomination.state === "returned"
+          ? messages.revision
+          : stage && getStageTitles(stage.name, nomination).title[language],
+    },
+    {
+      label: messages.holder,
+      value: (
+        <>
+          {holder?.organisationName}
+          {people.length === 0 ? <div>{messages.nobody}</div> : people.map(renderContact)}
+        </>
+      ),
+    },
+    { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
+    ...(deadline ? deadlineRows(deadline, now, language) : []),
+    ...(remindedAt === undefined
+      ? []
+      : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
+    ...(deadline && !session ? takeOverRows(deadline, now, language) : []),
+  ];
+  return (
+    <section class="trace" aria-labelledby="trace">
+      <h2 id="trace">
+        {stall && !voteObstacle ? (
+          <StateTag shape="alert" text={formatStallReason(stall, language)} />
+        ) : (
+          describeWait(nomination, trace, language)
+        )}
+      </h2>
+      <SummaryList rows={rows} />
+      {is.desk && (
+        <div class="acts">
+          <ActionList
+            actions={labelHelpActions(
+              actions.filter(({ name }) => name !== voteObstacle),
+              language,
+            )}
+            isPrimary
+          />
+          {session && <a href={routes.session(session.id)}>{messages.seeSession}</a>}
+          <a href={routes.deskNominationFreeze(nomination.id)}>
+            {freezeMessages[language].links[activeFreeze(nomination) ? "lift" : "freeze"]}
+          </a>
+        </div>
+      )}
+    </section>
+  );
+};
+
+const renderContact = ({ name, email, phone }: HolderContact) => (
+  <div class="contact">
+    <span>{name}</span>{" "}
+    {phone && (
+      <>
+        <PhoneLink phone={phone} />{" "}
+      </>
+    )}
+    {email !== undefined && <a href={`mailto:${email}`}>{email}</a>}
+  </div>
+);
+
+type DueProps = {
+  readonly deadline: Deadline;
+  readonly now: Instant;
+};
+
+/** Renders the deadline in force with the time left, or marks it as missed. */
+export const DueDate = ({ deadline: { due, isOverdue }, now }: DueProps) => {
+  const { language } = usePageContext();
+  const days = workingDaysBetween(now, due);
+  const left = uiMessages[language].daysLeft(days);
+  return (
+    <>
+      {formatLongDate(toLocalDate(due), language)} –{" "}
+      {isOverdue ? (
+        <StateTag shape="alert" text={days < 0 ? left : traceMessages[language].missed} />
+      ) : (
+        left
+      )}
+    </>
+  );
+};
+
+const deadlineRows = (deadline: Deadline, now: Instant, language: Language): SummaryRow[] => {
+  const messages = traceMessages[language];
+  const { due, originalDue = due, extensions = [] } = deadline;
+  const moves = extensions.map(({ to, at, reason }) =>
+    messages.extension(shortDay(to), shortDay(at), messages.extensionReasons[reason]),
+  );
+  const history = [shortDay(originalDue), ...moves].join("\n");
+  return [
+    { label: messages.due, value: <DueDate deadline={deadline} now={now} /> },
+    ...(moves.length > 0 ? [{ label: messages.originalDue, value: history }] : []),
+  ];
+};
+
+/** Says who has taken over from a silent holder, or who will once the deadline is missed. */
+const takeOverRows = (
+  { passedOn, passesOn, isOverdue }: Deadline,
+  now: Instant,
+  language: Language,
+): SummaryRow[] => {
+  const messages = traceMessages[language];
+  if (passedOn) {
+    const value = messages.passedSince(messages.fallbacks[passedOn.to], shortDay(passedOn.at));
+    return [{ label: messages.passedOn, value }];
+  }
+  if (!isOverdue || !passesOn || passesOn.at < now) return [];
+  const { to, at } = passesOn;
+  return to === "desk" || to === "administrator"
+    ? [{ label: messages.ifSilent, value: messages.passesOn(messages.fallbacks[to], shortDay(at)) }]
+    : [];
+};

@@ -1,0 +1,59 @@
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Instant, Language } from "../../../schemas/primitives.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import type { Stall } from "../../../schemas/nominations/stage.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { traceMessages } from "./trace.messages.ts";
+import type { Blocker, Deadline } from "../../../schemas/work/obligation.ts";
+import type { Work } from "../../work/kinds.rules.ts";
+import type { HelpAction } from "../../work/stalls/help.rules.ts";
+import { stallMessages } from "../../work/stalls/stalls.messages.ts";
+
+/** A person who holds a nomination. The contact details are set only for an entitled viewer. */
+export type HolderContact = {
+  readonly name: string;
+  readonly email?: string;
+  readonly phone?: string | undefined;
+};
+
+/** Where a submitted nomination waits, for whom, until when and why. */
+export type Trace = {
+  readonly people: readonly HolderContact[];
+  /** Undefined between stages. */
+  readonly work: Work | undefined;
+  readonly since: Instant;
+  /** Undefined while the nomination is on hold. */
+  readonly deadline: Deadline | undefined;
+  /** When the desk last sent a reminder by hand. */
+  readonly remindedAt: Instant | undefined;
+  readonly stall: Stall | undefined;
+  readonly session: Pick<SessionSummary, "closesAt" | "id" | "state"> | undefined;
+  readonly voteObstacle: Extract<Blocker, "campaign" | "voters"> | undefined;
+  /** Empty unless the viewer is on the desk. */
+  readonly actions: readonly HelpAction[];
+};
+
+/** Says what a nomination that has not stalled is waiting for. */
+export const describeWait = (
+  nomination: Nomination,
+  { work, session, voteObstacle }: Trace,
+  language: Language,
+): string => {
+  const { waitsFor } = traceMessages[language];
+  const { state, route, current, published } = nomination;
+  const stage = route[current];
+  if (isFrozen(nomination)) return waitsFor.hold;
+  if (state === "returned" || !stage) return waitsFor.revision;
+  if (stage.name === "dispatch") return waitsFor.dispatch;
+  if (session)
+    return session.state === "open"
+      ? waitsFor.ballots(formatDateTime(session.closesAt, language))
+      : waitsFor.result;
+  if (published && work?.blockedBy === "publication")
+    return waitsFor.publication(formatDateTime(published.until, language));
+  if (voteObstacle) return stallMessages[language].actions[voteObstacle];
+  if (work?.kind === "sign" && work.blockedBy) return waitsFor.issue;
+  return waitsFor[work?.kind === "decision" ? "draft" : getStageRule(stage.name).kind];
+};

@@ -1,0 +1,73 @@
+import type { Instant } from "../../schemas/primitives.ts";
+import { getStageTitles } from "../../schemas/rules/provincial.rules.ts";
+import { formatLongDate, formatShortDate, toLocalDate } from "../../schemas/values/dates.ts";
+import { workingDaysBetween } from "../../schemas/values/working-days.ts";
+import { StageTrack, type TrackStage } from "../platform/components/stage-track.tsx";
+import { StateTag } from "../platform/components/state-tag.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
+import { uiMessages } from "../platform/messages/ui.messages.ts";
+import { listStageResults } from "../nominations/dossier/view/stage-results.rules.ts";
+import { summaryCardMessages } from "../nominations/dossier/view/summary-card.messages.ts";
+import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
+import type { NominationView } from "./status.rules.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
+import { isFrozen } from "../nominations/eligibility/freeze.rules.ts";
+
+type Step = NominationView["trackSteps"][number];
+
+const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
+
+export const DossierTrack = (view: NominationView) => {
+  const { language } = usePageContext();
+  return (
+    <StageTrack
+      stages={view.trackSteps.map((step) => ({
+        title:
+          step.stage === "prepare"
+            ? nominationMessages[language].prepare
+            : getStageTitles(step.stage, view.nomination).shortTitle[language],
+        ...describeStep(view, step),
+      }))}
+    />
+  );
+};
+
+function describeStep(view: NominationView, { stage, state }: Step): Omit<TrackStage, "title"> {
+  const { language } = usePageContext();
+  const { nomination, events } = view;
+  if (state === "current") return describeCurrentStep(view);
+  if (nomination.state === "returned" && nomination.route[nomination.current]?.name === stage)
+    return { state: "returned", notes: [shortDay(nomination.since)] };
+  if (state !== "done") return { state };
+  const result = listStageResults(events).findLast((passed) => passed.stage === stage);
+  if (result) {
+    const text = summaryCardMessages[language].result(result);
+    return { state, notes: [text, shortDay(result.at)] };
+  }
+  const kind = stage === "prepare" ? "submitted" : stage === "decision" ? "decided" : undefined;
+  const event = events.find((one) => one.kind === kind);
+  return { state, notes: event ? [shortDay(event.at)] : [] };
+}
+
+function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
+  const { language, viewer } = usePageContext();
+  const { nomination, holder, holders, trace, is, now } = view;
+  const isYours =
+    nomination.state === "in-stage" ? holders.some(({ id }) => id === viewer?.person.id) : is.owner;
+  const state = isYours ? "yours" : trace?.stall || isFrozen(nomination) ? "stalled" : "current";
+  const who = holder ? [holder.person ?? holder.organisationName] : [];
+  if (!trace?.deadline) return { state, notes: who };
+  const { due, isOverdue } = trace.deadline;
+  const days = workingDaysBetween(now, due);
+  const messages = traceMessages[language];
+  return {
+    state,
+    notes: [...who, `${messages.due} ${formatLongDate(toLocalDate(due), language)}`],
+    tag: (
+      <StateTag
+        shape={isOverdue ? "alert" : "half"}
+        text={isOverdue && days >= 0 ? messages.missed : uiMessages[language].daysLeft(days)}
+      />
+    ),
+  };
+}

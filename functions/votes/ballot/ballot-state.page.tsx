@@ -1,0 +1,160 @@
+import type { Session } from "../../../schemas/votes/session.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { HelpLine } from "../../platform/components/help-line.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
+import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
+import { ballotMessages } from "./ballot.messages.ts";
+import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
+import { receiptMessages } from "./receipts/receipts.messages.ts";
+import { finalResults, describeResult } from "../results/results.rules.ts";
+import { voteMessages } from "../session/votes.messages.ts";
+
+/**
+ * Why a ballot link cannot be used to vote now. `written`: one person entered the member's written
+ * opinion (data format 1). `compared`: two people entered it identically. `deputed`: a deputy is
+ * named but has not voted.
+ */
+export type BallotStatus =
+  | "already-cast"
+  | "written"
+  | "compared"
+  | "by-deputy"
+  | "deputed"
+  | "closed"
+  | "not-yet";
+
+/**
+ * Status of the receipt email on the ballot page: `new` right after casting, `sent`, `failed` or `held`
+ * after a resend, and `offered` otherwise.
+ */
+export const receiptMailStatuses = ["new", "sent", "failed", "held", "offered"] as const;
+
+type Props = {
+  readonly session: Session;
+  readonly status: BallotStatus;
+  /** The member's deputy, if any. */
+  readonly mandate?: { readonly name: string; readonly position: string } | undefined;
+  /** Set if this link cast the ballot: the receipt email's status and recipient. */
+  readonly receipt?:
+    | { readonly mailStatus: (typeof receiptMailStatuses)[number]; readonly to: string }
+    | undefined;
+  /** The contact person for problems. Defaults to the desk. */
+  readonly contact?: { readonly name: string; readonly organisation: string } | undefined;
+};
+
+const noticeKinds: Partial<Record<BallotStatus, NoticeKind>> = {
+  "already-cast": "done",
+  "not-yet": "info",
+};
+
+/**
+ * Renders the page shown when a link cannot be used to vote: already voted, written opinion
+ * entered, deputy named, too early or too late.
+ */
+export const BallotStatePage = (props: Props) => {
+  const pageContext = usePageContext();
+  const { session, status, mandate, receipt, contact } = props;
+  const messages = ballotMessages[pageContext.language];
+  const contactMessages = linkProblemMessages[pageContext.language];
+  const closesAt = formatDateTime(session.closesAt, pageContext.language);
+  const opensAt = formatDateTime(session.opensAt, pageContext.language);
+  const isNew = receipt?.mailStatus === "new";
+  const { title, tell } = isNew
+    ? { title: messages.receiptTitle, tell: () => messages.receiptLead }
+    : messages.standings[status];
+  const deputy = mandate === undefined ? "" : `${mandate.name}, ${mandate.position}`;
+  const kind = noticeKinds[status] ?? "warning";
+  return (
+    <Layout title={title}>
+      <PageHead title={session.title} caption={session.bodyName} />
+      <Notice kind={kind} title={title}>
+        <p>{tell(status === "not-yet" ? opensAt : closesAt, deputy)}</p>
+      </Notice>
+      {isNew && <p>{messages.mailed(receipt.to)}</p>}
+      {receipt?.mailStatus === "sent" && <Notice kind="done" title={messages.receiptSent} />}
+      {receipt?.mailStatus === "failed" && <Notice kind="warning" title={messages.receiptFailed} />}
+      {receipt?.mailStatus === "held" && <Notice kind="warning" title={messages.receiptHeld} />}
+      {receipt && ["offered", "failed", "held"].includes(receipt.mailStatus) && (
+        <form method="post" action={pagePathname(pageContext)}>
+          <CsrfField />
+          <p>{messages.receiptMailed}</p>
+          <div class="acts">
+            <Button kind="secondary" name="step" value="receipt">
+              {messages.mailReceipt}
+            </Button>
+          </div>
+        </form>
+      )}
+      {status === "deputed" && (
+        <p>
+          <a href={`${pagePathname(pageContext)}/deputy`}>{messages.seeDeputy}</a>
+        </p>
+      )}
+      {status === "compared" && (
+        <p>
+          <a href={`${pagePathname(pageContext)}/opinion`}>{messages.seeOpinion}</a>
+        </p>
+      )}
+      {session.state === "announced" ? (
+        <AnnouncedResults session={session} />
+      ) : (
+        <p>{status === "closed" ? messages.result : messages.until(closesAt)}</p>
+      )}
+      {namesContact(status) && (
+        <p>
+          {messages.whenWrong}{" "}
+          {contact
+            ? contactMessages.contact(contact.name, contact.organisation)
+            : contactMessages.contactDesk}{" "}
+          <HelpLine line={pageContext.helpLine} />
+        </p>
+      )}
+      <LinkList
+        items={[
+          {
+            href: `${routes.receipts()}?session=${session.id}`,
+            title: receiptMessages[pageContext.language].link,
+          },
+          { href: routes.session(session.id), title: messages.seeSession },
+        ]}
+      />
+    </Layout>
+  );
+};
+
+/**
+ * Renders the result and the list of counted votes. Voters have no account, so their ballot link
+ * shows these.
+ */
+const AnnouncedResults = ({ session }: { readonly session: Session }) => {
+  const { language } = usePageContext();
+  const messages = receiptMessages[language];
+  return (
+    <>
+      <h2>{messages.results}</h2>
+      <ul>
+        {finalResults(session).map((result) => (
+          <li>
+            {messages.resultOf(
+              result.name,
+              voteMessages[language].outcomes[result.outcome],
+              describeResult(result, session.results.length, language),
+            )}
+          </li>
+        ))}
+      </ul>
+      <PublishedVoteLists session={session} />
+    </>
+  );
+};
+
+/** A member who did not cast the ballot may need to dispute it. */
+export const namesContact = (status: BallotStatus): boolean =>
+  status === "written" || status === "by-deputy";

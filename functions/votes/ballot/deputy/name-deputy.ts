@@ -1,0 +1,170 @@
+import type { Mandate } from "../../../../schemas/ballots/ballot-box.ts";
+import type { Session, Voter } from "../../../../schemas/votes/session.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import * as providers from "../../../adapters/providers.ts";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { inject } from "../../../platform/inject.ts";
+import { page, type PageRequest } from "../../../platform/page.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import { loadDeskContact, showDeadLink } from "../../../auth/dead-link.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { resolveBallotLink } from "../ballot-link.ts";
+import { BallotStatePage, type BallotStatus } from "../ballot-state.page.tsx";
+import { absenceRuleFor } from "../../seats/seats.rules.ts";
+import { loadMandates } from "../../seats/seats.ts";
+import { DeputyPage, DeputyReviewPage, NamedDeputyPage } from "./deputy.page.tsx";
+import { deputyMessages } from "./deputy.messages.ts";
+import { deputyForm, type DeputyFormError, takeBackForm } from "./deputy.rules.ts";
+import { withdrawDeputy, prepareMandate, nameDeputy } from "./give-mandate.ts";
+import { serveForm } from "../../../platform/forms/serve-form.ts";
+
+type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
+  readonly token: string;
+};
+type DeputyContext = {
+  readonly session: Session;
+  readonly voter: Voter;
+  readonly request: LinkRequest;
+  readonly mandate: Mandate | undefined;
+};
+
+/**
+ * Handles the page on which a member names, views or withdraws a deputy. Only the member's own
+ * ballot link gives access.
+ */
+export async function nameDeputyRoute(
+  deps: Parameters<typeof nameDeputy>[0],
+  request: LinkRequest,
+): Promise<Reply> {
+  const resolved = await resolveBallotLink(deps, request.token);
+  const { pageContext } = request;
+  if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+  const { session, voter, mandate, byDeputy, outcome } = resolved;
+  const context = { session, voter, request, mandate };
+  const status = request.method === "POST" ? 409 : 200;
+  if (outcome !== "open" && outcome !== "deputed" && outcome !== "not-yet") {
+    return showBallotStatus(deps, context, outcome, status);
+  }
+  if (byDeputy || absenceRuleFor(session).deputies === "none") return seeOther(ballotPath(context));
+  const step = request.form.getAll("step").join();
+  if (step === "take-back") return takeBack(deps, context);
+  if (!mandate) return serveDeputyForm(deps, context, step);
+  const showNamed = (namedStatus: number, form?: StateOf<typeof takeBackForm>) =>
+    htmlReply(
+      pageContext,
+      NamedDeputyPage,
+      { session, mandate, ...(form && { form }) },
+      namedStatus,
+    );
+  if (request.method === "GET") return showNamed(200);
+  if (step === "") return showNamed(422, takeBackForm(pageContext.language).parse(request.form));
+  // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw
+  // the current one first.
+  const { values } = deputyForm(pageContext.language).parse(request.form);
+  return step === "name" && values?.email === mandate.email
+    ? serveDeputyForm(deps, context, step)
+    : showNamed(409);
+}
+
+const ballotPath = ({ request }: DeputyContext): string => routes.ballot(request.token);
+
+const showBallotStatus = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  { request: { pageContext }, session, mandate }: DeputyContext,
+  ballotStatus: BallotStatus,
+  status: number,
+): Promise<Reply> => {
+  const contact = await loadDeskContact(deps);
+  const ballotContext = {
+    ...pageContext,
+    path: pagePathname(pageContext).replace(/\/deputy$/, ""),
+  };
+  return htmlReply(
+    ballotContext,
+    BallotStatePage,
+    { session, status: ballotStatus, mandate, contact },
+    status,
+  );
+};
+
+async function takeBack(
+  deps: Parameters<typeof nameDeputy>[0],
+  context: DeputyContext,
+): Promise<Reply> {
+  const { session, voter, mandate, request } = context;
+  if (!mandate) return seeOther(ballotPath(context));
+  // The mandate shown on the form may have been replaced since.
+  if (request.form.get("mandate") !== mandate.id)
+    return htmlReply(request.pageContext, NamedDeputyPage, { session, mandate }, 409);
+  const outcome = await withdrawDeputy(deps, session, voter, mandate);
+  if (outcome === "already-cast") return showBallotStatus(deps, context, "by-deputy", 409);
+  if (outcome === "closed") return showBallotStatus(deps, context, "closed", 409);
+  return seeOther(ballotPath(context));
+}
+
+function serveDeputyForm(
+  deps: Parameters<typeof nameDeputy>[0],
+  context: DeputyContext,
+  step: string,
+): Promise<Reply> {
+  const { session, voter, request } = context;
+  const { pageContext } = request;
+  const definition = deputyForm(pageContext.language);
+  const props = { session, rule: absenceRuleFor(session) };
+  if (request.method === "POST" && !["edit", "review", "name"].includes(step)) {
+    const form = { ...definition.blank(), input: request.form };
+    return htmlReply(pageContext, DeputyPage, { ...props, form, notOffered: true }, 400);
+  }
+  const refuse = ({ field, problem }: DeputyFormError) => ({
+    errors: { [field]: deputyMessages[pageContext.language].errors[problem] },
+  });
+  return serveForm(request, {
+    form: definition,
+    isGoingBack: step === "edit",
+    render: (form) => DeputyPage({ ...props, form }),
+    save: async (values) => {
+      if (step === "review") {
+        const mandates = await loadMandates(deps, session, session.round);
+        const prepared = await prepareMandate(deps, { session, mandates }, voter, values);
+        if (prepared.error) return refuse(prepared.error);
+        const review = { session, member: voter, mandate: prepared.mandate, form: values };
+        return htmlReply(pageContext, DeputyReviewPage, review);
+      }
+      const result = await nameDeputy(deps, session, voter, values);
+      switch (result.outcome) {
+        case "refused":
+          return refuse(result.error);
+        case "named":
+          return result.mandate.email === values.email
+            ? pagePathname(pageContext)
+            : htmlReply(pageContext, NamedDeputyPage, { session, mandate: result.mandate }, 409);
+        case "seat-passed":
+          return showDeadLink(deps, pageContext, "role-passed");
+        case "already-cast":
+        case "closed":
+          return showBallotStatus(deps, context, result.outcome, 409);
+      }
+    },
+  });
+}
+
+export const handler = page({
+  name: "name-deputy",
+  for: "link",
+  run: inject(
+    [
+      providers.ballotBoxes,
+      providers.clock,
+      providers.hasher,
+      providers.links,
+      providers.mailer,
+      providers.publicUrl,
+      providers.random,
+      providers.registry,
+      providers.seating,
+      providers.sessions,
+    ],
+    nameDeputyRoute,
+  ),
+});

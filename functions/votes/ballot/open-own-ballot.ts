@@ -1,0 +1,34 @@
+import { maxOpenedLinksPerHour } from "../../../schemas/auth/link.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { type Reply, seeOther } from "../../platform/reply.ts";
+import { buildBallotLink } from "./ballot-link.ts";
+import { loadOwnBallot, ownBallotDependencies } from "./own-ballot.ts";
+
+const dependencies = [...ownBallotDependencies, providers.issueLink, providers.webSessions];
+
+/**
+ * Takes a signed-in member to their ballot through a new link. The receipt derives from the link's
+ * token, which is stored nowhere. The emailed links stay valid.
+ */
+export async function openOwnBallot(
+  deps: DepsFrom<typeof dependencies>,
+  { viewer, params }: Pick<SignedInRequest, "params" | "viewer">,
+): Promise<Reply> {
+  const { session, voter } = await loadOwnBallot(deps, viewer, params["id"]);
+  if (!voter) return seeOther(routes.session(session.id));
+  if (
+    !(await deps.webSessions.tryConsumeRateLimit(`open ${viewer.person.id}`, maxOpenedLinksPerHour))
+  )
+    return seeOther(`${routes.home()}?said=tooOften`);
+  return seeOther(routes.ballot(await deps.issueLink(buildBallotLink(session, voter))));
+}
+
+export const handler = page({
+  name: "open-own-ballot",
+  for: "anyone-signed-in",
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, openOwnBallot),
+});

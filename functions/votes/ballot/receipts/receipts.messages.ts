@@ -1,0 +1,114 @@
+import { defineMessages } from "../../../platform/messages/catalogue.ts";
+
+export const receiptMessages = defineMessages({
+  vi: {
+    title: "Kiểm tra biên nhận phiếu bầu",
+    lead: "Nhập mã biên nhận để biết lá phiếu của ông/bà có ở trong hòm và đã được đếm đúng. Không cần đăng nhập.",
+    session: "Phiên",
+    sessionCode: "Mã phiên, hoặc đường dẫn của phiên",
+    sessionHint: "Mã bắt đầu bằng s-, ghi trong thư biên nhận. Dán cả đường dẫn cũng được.",
+    receipt: "Mã biên nhận",
+    receiptHint:
+      "16 chữ và số, ví dụ ABCD EFGH JKLM 2345. Viết thường, có dấu cách hay gạch nối đều được.",
+    act: "Kiểm tra lá phiếu",
+    privacyNote:
+      "Mã không được lưu lại và không vào nhật ký. Ai có mã sẽ biết lựa chọn của ông/bà, nên xin chỉ nhập mã ở nơi riêng tư.",
+    sessionWrong:
+      "Mã phiên chưa đọc được. Hãy dán đường dẫn trong thư biên nhận, hoặc nhập mã như s-1a2b3c4d5e6f7g8h",
+    receiptWrong:
+      "Mã biên nhận phải có đủ 16 chữ và số, ví dụ ABCD EFGH JKLM 2345; mã không dùng chữ I, chữ O, số 0 và số 1",
+    unknownTitle: "Không có lá phiếu nào mang mã này trong phiên này",
+    unknown:
+      "Có thể một ký tự đã nhập sai, hoặc mã là của phiên khác. Mã đã nhập còn giữ ở dưới; không có gì thay đổi.",
+    unknownNext:
+      "Xin so lại với thư biên nhận. Nếu mã đúng mà vẫn không thấy, xin báo Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    waitingTitle: "Lá phiếu của ông/bà đang ở trong hòm",
+    waiting: "Phiếu còn niêm phong. Trước khi đóng phiên, không ai biết phiếu ghi gì.",
+    waitingNext: (closes: string) =>
+      `Phiên đóng khi mọi thành viên đã bỏ phiếu, chậm nhất ${closes}. Khi đã công bố kết quả, xin mở lại trang này và nhập lại mã để xem phiếu được đếm thế nào.`,
+    cancelledTitle: "Phiên này đã hủy",
+    cancelled: "Lá phiếu của ông/bà đã vào hòm, nhưng không được tính vào kết quả nào.",
+    cancelledNext:
+      "Ông/bà không cần làm gì. Nếu bình xét lại, ông/bà sẽ nhận thư mời và mã biên nhận mới.",
+    missingTitle: "Lá phiếu có trong hòm nhưng không có trong kết quả đã công bố",
+    missing: "Đây là sự cố cần được kiểm tra. Phiếu gốc còn được giữ, nên có thể kiểm phiếu lại.",
+    missingNext:
+      "Xin giữ mã biên nhận và báo ngay Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    countedTitle: "Lá phiếu của ông/bà đã được đếm",
+    counted: "Dưới đây là từng ý kiến đã công bố dưới mã riêng của lá phiếu này.",
+    countedNext:
+      "Xin so với điều ông/bà đã chọn. Nếu có dòng nào khác, xin giữ mã và báo ngay Ban Tổ chức cán bộ; phiếu gốc còn được giữ để kiểm lại.",
+    votes: "Lá phiếu này",
+    columns: {
+      name: "Đối tượng",
+      choice: "Ý kiến đã đếm",
+      code: "Mã trong danh sách",
+    },
+    noVote: "Không bỏ phiếu (cùng đơn vị hoặc cùng tỉnh)",
+    noCode: "–",
+    results: "Kết quả",
+    resultOf: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
+    round: (round: number) => `Vòng ${round}`,
+    entries: "Từng phiếu đã đếm",
+    entriesLead:
+      "Mỗi dòng là một phiếu, xếp ngẫu nhiên, với mã riêng cho từng đối tượng: không ai nối được hai dòng của một người. Người bỏ phiếu nhận ra phiếu của mình nhờ mã biên nhận.",
+    entriesOf: (name: string, count: number) => `${name}: ${count} phiếu`,
+    own: "lá phiếu này",
+    link: "Kiểm tra phiếu bằng mã biên nhận",
+    again: "Kiểm tra một mã khác",
+  },
+  en: {
+    title: "Check a ballot receipt",
+    lead: "Enter your receipt to check that your ballot is in the box and was counted as you cast it. You do not need to sign in.",
+    session: "Session",
+    sessionCode: "Session code or web address",
+    sessionHint:
+      "The code starts with s- and is in the receipt email. You can also paste the whole web address.",
+    receipt: "Receipt",
+    receiptHint:
+      "16 letters and digits, for example ABCD EFGH JKLM 2345. Case, spaces and dashes do not matter.",
+    act: "Check the ballot",
+    privacyNote:
+      "The receipt is not stored or logged. Anyone who has it can see your choices, so enter it where no one can see your screen.",
+    sessionWrong:
+      "The session was not recognised. Paste the address from the receipt email, or enter a code like s-1a2b3c4d5e6f7g8h",
+    receiptWrong:
+      "A receipt has 16 letters and digits, for example ABCD EFGH JKLM 2345. It never contains the letters I or O, or the digits 0 or 1",
+    unknownTitle: "No ballot in this session has this receipt",
+    unknown:
+      "The receipt may be mistyped or belong to another session. What you entered is shown below. Nothing has changed.",
+    unknownNext:
+      "Please compare it with the email. If it is correct, contact the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    waitingTitle: "Your ballot is in the box",
+    waiting: "It is still sealed. No one can read it before the session closes.",
+    waitingNext: (closes: string) =>
+      `The session closes when everyone has voted, or at ${closes} at the latest. After the announcement, come back with your receipt to see how your ballot was counted.`,
+    cancelledTitle: "This session was cancelled",
+    cancelled: "Your ballot is in the box but does not count towards any result.",
+    cancelledNext:
+      "You do not need to do anything. If there is another vote, you will get a new invitation and a new receipt.",
+    missingTitle: "The ballot is in the box but not in the published result",
+    missing: "This should never happen. The ballot is still stored, so it can be recounted.",
+    missingNext:
+      "Please keep the receipt and contact the Organisation and Personnel Board of the Vietnam Cooperative Alliance immediately.",
+    countedTitle: "Your ballot was counted",
+    counted: "These are the votes published under this ballot's codes.",
+    countedNext:
+      "Please compare them with what you chose. If any differ, keep the receipt and contact the Organisation and Personnel Board immediately. The ballot is still stored and can be recounted.",
+    votes: "This ballot",
+    columns: { name: "Nominee", choice: "Counted as", code: "Code in the list" },
+    noVote: "No vote (same unit or province)",
+    noCode: "–",
+    results: "Result",
+    resultOf: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
+    round: (round: number) => `Round ${round}`,
+    entries: "All counted ballots",
+    entriesLead:
+      "Each line is one ballot, in random order. A ballot has a different code for each nominee, so no one can link one person's votes. Voters can find their own with their receipt.",
+    entriesOf: (name: string, count: number) =>
+      `${name}: ${count} ${count === 1 ? "ballot" : "ballots"}`,
+    own: "this ballot",
+    link: "Check a ballot with its receipt",
+    again: "Check another receipt",
+  },
+});

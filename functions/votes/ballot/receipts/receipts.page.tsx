@@ -1,0 +1,185 @@
+import type { Language } from "../../../../schemas/primitives.ts";
+import type { Session, SessionSummary } from "../../../../schemas/votes/session.ts";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { DataTable } from "../../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { SummaryList } from "../../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import type { FieldDefinition } from "../../../platform/forms/field-types.rules.ts";
+import { FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
+import { type StateOf, defineForm } from "../../../platform/forms/form.rules.ts";
+import type { PageContext } from "../../../platform/pure/page-context.ts";
+import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
+import { voteMessages } from "../../session/votes.messages.ts";
+import { type ReceiptStatus, parseReceipt, parseSessionId } from "./receipts.rules.ts";
+import { receiptMessages } from "./receipts.messages.ts";
+
+const readCode =
+  (parse: (text: string) => string | undefined, error: string): FieldDefinition<string>["read"] =>
+  (input, name) => {
+    const value = parse(input.get(name) ?? "");
+    return value === undefined ? { error } : { value };
+  };
+
+/** The form on which a voter looks up a receipt. */
+export const receiptForm = (language: Language) => {
+  const messages = receiptMessages[language];
+  return defineForm(language, {
+    session: {
+      control: { kind: "text", label: messages.sessionCode, hint: messages.sessionHint },
+      read: readCode(parseSessionId, messages.sessionWrong),
+    },
+    receipt: {
+      control: {
+        kind: "text",
+        label: messages.receipt,
+        hint: messages.receiptHint,
+        width: "medium",
+        autocomplete: "off",
+      },
+      read: readCode(parseReceipt, messages.receiptWrong),
+    },
+  });
+};
+
+type Props = {
+  /** The session named by the URL or the form, if it exists. */
+  readonly session: SessionSummary | undefined;
+  readonly form: StateOf<typeof receiptForm>;
+  /** The input was well-formed, but no ballot has this receipt. */
+  readonly unknown?: boolean;
+};
+
+/**
+ * Renders the receipt form. It uses POST to keep the receipt out of URLs, browser history and logs.
+ */
+export const ReceiptFormPage = ({ session, form, unknown }: Props) => {
+  const { language } = usePageContext();
+  const messages = receiptMessages[language];
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      {unknown === true && (
+        <Notice kind="problem" title={messages.unknownTitle}>
+          <p>{messages.unknown}</p>
+          <p>{messages.unknownNext}</p>
+        </Notice>
+      )}
+      <PageHead title={messages.title} lead={messages.lead} />
+      <form method="post" action={routes.receipts()} autocomplete="off">
+        {session ? (
+          <>
+            <input type="hidden" name="session" value={session.id} />
+            <SummaryList
+              rows={[{ label: messages.session, value: `${session.title} – ${session.bodyName}` }]}
+            />
+          </>
+        ) : (
+          <FormField form={form} name="session" />
+        )}
+        <FormField form={form} name="receipt" />
+        <p class="hint">{messages.privacyNote}</p>
+        <Button>{messages.act}</Button>
+      </form>
+    </Layout>
+  );
+};
+
+type KnownReceiptStatus = Exclude<ReceiptStatus, { readonly status: "unknown" }>;
+type ReceiptStatusPageProps = {
+  readonly session: Session;
+  readonly result: KnownReceiptStatus;
+};
+
+/**
+ * Renders the status of a receipt's ballot and, after the announcement, how each of its votes was
+ * counted.
+ */
+export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = receiptMessages[language];
+  const { title, kind, body, next } = statusNotice(pageContext, session, result);
+  return (
+    <Layout title={title}>
+      <PageHead
+        title={session.title}
+        caption={
+          result.round > 1
+            ? `${session.bodyName} – ${messages.round(result.round)}`
+            : session.bodyName
+        }
+      />
+      <Notice kind={kind} title={title}>
+        <p>{body}</p>
+        <p>{next}</p>
+      </Notice>
+      {result.status === "counted" && (
+        <>
+          <CountedVotesTable result={result} />
+          <PublishedVoteLists
+            session={session}
+            ownCodes={new Set(result.votes.map(({ code }) => code))}
+          />
+        </>
+      )}
+      <p>
+        <a href={`${routes.receipts()}?session=${session.id}`}>{messages.again}</a>
+      </p>
+    </Layout>
+  );
+};
+
+const CountedVotesTable = ({
+  result,
+}: {
+  readonly result: Extract<KnownReceiptStatus, { readonly status: "counted" }>;
+}) => {
+  const { language } = usePageContext();
+  const messages = receiptMessages[language];
+  const { choices } = voteMessages[language];
+  return (
+    <DataTable
+      caption={messages.votes}
+      columns={[
+        { key: "name", title: messages.columns.name },
+        { key: "choice", title: messages.columns.choice },
+        { key: "code", title: messages.columns.code },
+      ]}
+      rows={result.votes.map(({ name, code, choice }) => ({
+        name,
+        choice: choice === undefined ? messages.noVote : <strong>{choices[choice]}</strong>,
+        code: choice === undefined ? messages.noCode : <code>{code}</code>,
+      }))}
+    />
+  );
+};
+
+const statusNotice = (
+  { language }: PageContext,
+  { closesAt }: Session,
+  { status }: KnownReceiptStatus,
+) => {
+  const messages = receiptMessages[language];
+  switch (status) {
+    case "waiting": {
+      const next = messages.waitingNext(formatDateTime(closesAt, language));
+      return { kind: "info", title: messages.waitingTitle, body: messages.waiting, next } as const;
+    }
+    case "cancelled": {
+      const { cancelledTitle: title, cancelled: body, cancelledNext: next } = messages;
+      return { kind: "warning", title, body, next } as const;
+    }
+    case "missing": {
+      const { missingTitle: title, missing: body, missingNext: next } = messages;
+      return { kind: "problem", title, body, next } as const;
+    }
+    case "counted": {
+      const { countedTitle: title, counted: body, countedNext: next } = messages;
+      return { kind: "done", title, body, next } as const;
+    }
+  }
+};

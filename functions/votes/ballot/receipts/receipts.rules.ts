@@ -1,0 +1,95 @@
+import { voteRules } from "../../../../schemas/catalogue/votes/vote-rules.ts";
+import { remainingCandidates, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { Id } from "../../../../schemas/primitives.ts";
+import { Receipt } from "../../../../schemas/ballots/ballot.ts";
+import type { VoteChoice, Session, SessionResult } from "../../../../schemas/votes/session.ts";
+
+/**
+ * The vote published under a ballot's code for one nominee. `choice` is undefined if the ballot has
+ * none.
+ */
+type CountedVote = {
+  readonly name: string;
+  readonly code: string;
+  readonly choice: VoteChoice | undefined;
+};
+
+/**
+ * The status of the ballot that a receipt belongs to. `missing`: it was cast but is not in the
+ * published result.
+ */
+export type ReceiptStatus =
+  | { readonly status: "unknown" }
+  | { readonly status: "waiting" | "cancelled" | "missing"; readonly round: number }
+  | {
+      readonly status: "counted";
+      readonly round: number;
+      readonly votes: readonly CountedVote[];
+    };
+
+/** Every round number in which a receipt can have been issued, in any session. */
+export const receiptRounds: readonly number[] = Array.from(
+  { length: Math.max(...voteRules.map(({ rounds }) => rounds)) },
+  (_, index) => index + 1,
+);
+
+/**
+ * Returns the status of a receipt's ballot. Before the announcement it says only whether the ballot
+ * is in a box; afterwards it includes the votes published under the codes derived from the receipt.
+ */
+export const getReceiptStatus = (
+  session: Session,
+  roundsWithBallot: readonly number[],
+  codeFor: (nominationId: string) => string,
+): ReceiptStatus => {
+  const [castRound] = roundsWithBallot;
+  if (session.state !== "announced") {
+    if (castRound === undefined) return { status: "unknown" };
+    return { status: session.state === "cancelled" ? "cancelled" : "waiting", round: castRound };
+  }
+  const counted = session.results
+    .map((result) => ({ round: result.round, votes: findPublishedVotes(result, codeFor) }))
+    .find(({ votes }) => votes.some(({ choice }) => choice !== undefined));
+  if (counted) return { status: "counted", ...counted };
+  if (castRound === undefined) return { status: "unknown" };
+  const result = session.results.find(({ round }) => round === castRound);
+  return result && mayHaveEmptyBallots(session, result)
+    ? { status: "counted", round: castRound, votes: findPublishedVotes(result, codeFor) }
+    : { status: "missing", round: castRound };
+};
+
+/** Whether withdrawals left a member without a nominee. Such a ballot publishes no vote. */
+const mayHaveEmptyBallots = (session: Session, { round, damage }: SessionResult): boolean =>
+  damage === undefined &&
+  roundVoters(session, round).some(({ recusedFrom }) =>
+    remainingCandidates(session, round).every(({ nominationId }) =>
+      recusedFrom.includes(nominationId),
+    ),
+  );
+
+const findPublishedVotes = (
+  { candidates }: SessionResult,
+  codeFor: (nominationId: string) => string,
+): CountedVote[] =>
+  candidates.map(({ name, nominationId, entries }) => {
+    const code = codeFor(nominationId);
+    return { name, code, choice: entries.find((entry) => entry.code === code)?.choice };
+  });
+
+/**
+ * Normalises a receipt code entered by a user, ignoring case, spaces and dashes. Returns undefined
+ * if it is malformed.
+ */
+export const parseReceipt = (input: string): string | undefined =>
+  Receipt.safeParse(
+    input
+      .normalize("NFKC")
+      .replace(/[\s\p{Pd}\p{Cf}_.·]/gu, "")
+      .toUpperCase(),
+  ).data;
+
+/** Extracts a session id from user input: the id itself, or any URL that contains it. */
+export const parseSessionId = (input: string): Id | undefined => {
+  const [code] = /(?<![a-z0-9-])s-[0-9a-z]{16}(?![a-z0-9])/.exec(input.toLowerCase()) ?? [];
+  return Id.safeParse(code).data;
+};

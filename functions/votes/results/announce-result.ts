@@ -1,0 +1,247 @@
+import { loadOverseerSeat } from "../session/find-session.ts";
+import { undecidedMail } from "./undecided.mails.ts";
+import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
+import { extendedDueDate } from "../../../schemas/values/working-days.ts";
+import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { AnnounceResultInput, AnnounceResultOutput } from "../../../schemas/runtime/steps.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { step } from "../../platform/step.ts";
+import { tryWriteAuditCheckpoint } from "../../platform/audit-checkpoint.ts";
+import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { finalResults } from "./results.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { withCountedElectorate } from "../seats/seats.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import type { SessionMailRecipient } from "../session/session.mails.ts";
+import { notifyDeferredNominations } from "../session/open/notify-deferred.ts";
+import { buildAnnouncement, isResultOfSession, toBlocResult } from "./announcement.rules.ts";
+import {
+  buildVoterResultMail,
+  buildOpenerResultMail,
+  buildSessionCancelledMail,
+} from "./results.mails.ts";
+import type { PublishedResult } from "./secrecy.rules.ts";
+
+const dependencies = [
+  providers.checkpoints,
+  providers.clock,
+  providers.hasher,
+  providers.executions,
+  providers.links,
+  providers.mailer,
+  providers.pendingHeads,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+];
+
+/**
+ * Records each nomination's result and resumes its workflow. Undecided and frozen nominations wait
+ * for a later session. Emails the session's opener, voters, deputies and the owners of nominations
+ * left off the list; for a cancelled session, sends the cancellation notice instead. Idempotent: a
+ * stage keeps its first answer, and no email is sent twice.
+ */
+export async function announceResult(
+  deps: DepsFrom<typeof dependencies>,
+  { sessionId }: AnnounceResultInput,
+): Promise<AnnounceResultOutput> {
+  const counted = await deps.sessions.find(sessionId);
+  if (!counted) throw new NotFound(`Session ${sessionId} was not found`);
+  if (counted.state === "cancelled") {
+    await notifyCancellation(deps, counted);
+    return { chosen: 0 };
+  }
+  const session = await holdBackFrozen(deps, counted);
+  const results = finalResults(session);
+  await mapInBatches(results, (result) => applyResult(deps, session, result));
+  const announced =
+    session.state === "announced"
+      ? session
+      : await deps.sessions.save({ ...session, state: "announced" });
+  await notifyOpener(deps, announced);
+  await mapInBatches(
+    listVotersExcept(announced.openedBy, announced),
+    (voter) => deps.mailer.send(buildVoterResultMail(announced, voter, deps.publicUrl)),
+    5,
+  );
+  await notifyDeferredNominations(deps, announced);
+  await tryWriteAuditCheckpoint(deps);
+  return { chosen: results.filter(({ outcome }) => outcome === "chosen").length };
+}
+
+/**
+ * Revokes a cancelled session's ballot links and notifies its voters, its opener and the desk. The
+ * task token is removed last, so that the sweep retries until all emails are sent.
+ */
+const notifyCancellation = async (
+  deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,
+  session: Session,
+): Promise<void> => {
+  const { mailer, publicUrl } = deps;
+  await deps.links.revoke(session.id, "cancelled", { purpose: "ballot" });
+  const { round } = session;
+  const voters = [
+    ...roundVoters(session, round),
+    ...roundVoters(withCurrentHolders(session), round),
+  ];
+  const recipients = [...voters, ...(await loadOpenerAndOverseers(deps, session))];
+  const seen = new Set<string>();
+  const uniqueRecipients = recipients.filter(
+    ({ personId }) => !seen.has(personId) && seen.add(personId),
+  );
+  await mapInBatches(
+    uniqueRecipients,
+    (to) => mailer.send(buildSessionCancelledMail(session, to, publicUrl)),
+    5,
+  );
+  const { taskToken, ...withoutToken } = session;
+  if (taskToken !== undefined) await deps.sessions.save(withoutToken);
+};
+
+const loadOpenerAndOverseers = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
+  session: Session,
+): Promise<SessionMailRecipient[]> => {
+  const opener = await registry.findPerson(session.openedBy);
+  const seat = await loadOverseerSeat({ registry }, session);
+  const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
+  return [...(opener ? [opener] : []), ...desk.map(({ person }) => person)].map(
+    ({ id, name, email }) => ({ personId: id, name, email }),
+  );
+};
+
+/**
+ * Before the announcement, records the nominations frozen since the count, which wait for a later
+ * session. Recorded only once. A nomination that already has its result keeps it.
+ */
+const holdBackFrozen = async (
+  deps: Pick<Deps, "clock" | "nominations" | "sessions">,
+  session: Session,
+): Promise<Session> => {
+  if (session.state === "announced" || session.heldBack) return session;
+  const at = deps.clock.now();
+  const stageSeqById = new Map(session.candidates.map((item) => [item.nominationId, item.visit]));
+  const answered = finalResults(session)
+    .filter(({ outcome, why }) => outcome !== "waiting" && why !== "withdrawn")
+    .map(({ nominationId }) => nominationId);
+  const frozen = (await deps.nominations.findMany(answered)).filter(
+    (nomination) => isFrozen(nomination) && nomination.visit === stageSeqById.get(nomination.id),
+  );
+  const stages = await deps.nominations.findCurrentStages(frozen);
+  const answeredIds = new Set(
+    stages.flatMap(({ answer, nominationId }) => (answer ? nominationId : [])),
+  );
+  const nominationIds = frozen.map(({ id }) => id).filter((id) => !answeredIds.has(id));
+  return nominationIds.length === 0
+    ? session
+    : deps.sessions.save({ ...session, heldBack: { at, nominationIds } });
+};
+
+const applyResult = async (
+  deps: Pick<Deps, "clock" | "executions" | "nominations" | "publicUrl" | "registry">,
+  session: Session,
+  result: PublishedResult,
+): Promise<void> => {
+  const { nominationId } = result;
+  const visit = session.candidates.find((item) => item.nominationId === nominationId)?.visit;
+  const announcement = buildAnnouncement(session, result);
+  if (visit === undefined || !announcement) return;
+  const nomination = await deps.nominations.find(nominationId);
+  // A nomination that was withdrawn or lapsed after the list was fixed keeps that outcome.
+  if (nomination?.visit !== visit) return;
+  const { outcome, event } = announcement;
+  const actor = { kind: "body", name: session.bodyName } as const;
+  if (!outcome) return recordUndecided(deps, nomination, { ...event, actor });
+  const { agree, basis, withheld } = result;
+  const clusterVotes = session.body === "cluster" &&
+    outcome.outcome === "advanced" &&
+    !withheld && { agree, basis };
+  const blocResult = toBlocResult(session, result);
+  await recordAnswerAndResume(deps, {
+    nominationId,
+    visit,
+    outcome,
+    event,
+    actor,
+    updateNomination: (before) => ({
+      ...before,
+      sessionId: session.id,
+      ...(clusterVotes && { clusterVotes }),
+      ...(blocResult && { blocResult }),
+    }),
+  });
+};
+
+/** Records that a session left a nomination undecided, with time to open another. Idempotent. */
+const recordUndecided = async (
+  deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">,
+  nomination: Nomination,
+  event: Omit<NewEvent, "at">,
+): Promise<void> => {
+  const { clock, nominations } = deps;
+  const events = await nominations.listEvents(nomination.id);
+  const sessionId = event.facts["session"] ?? "";
+  const isRecorded = events.some((earlier) => isResultOfSession(earlier, sessionId));
+  if (isRecorded || nomination.state !== "in-stage") return;
+  const at = clock.now();
+  const stage = await nominations.findStage(nomination.id, nomination.visit);
+  const due = stage && !stage.answer ? extendedDueDate(stage, at) : undefined;
+  const extended =
+    due === undefined
+      ? nomination
+      : extendDeadline(nomination, { to: due, at, reason: "vote-undecided" });
+  await nominations.save({
+    before: nomination,
+    after: { ...extended, updatedAt: at },
+    events: [{ ...event, at }],
+    mails: await buildMailsForOfficers(deps, extended, (context) =>
+      undecidedMail(context, sessionId),
+    ),
+    ...(stage && due !== undefined && { stage: { ...stage, due } }),
+  });
+};
+
+const notifyOpener = async (
+  { registry, mailer, publicUrl }: Pick<Deps, "mailer" | "publicUrl" | "registry">,
+  session: Session,
+): Promise<void> => {
+  const opener = await registry.findPerson(session.openedBy);
+  if (!opener) return;
+  const to = { personId: opener.id, name: opener.name, email: opener.email };
+  await mailer.send(buildOpenerResultMail(session, to, publicUrl));
+};
+
+/**
+ * Returns everyone invited to vote in any round, without duplicates. Excludes the opener, who gets
+ * a separate email.
+ */
+const listVotersExcept = (openedBy: string, session: Session): SessionMailRecipient[] => {
+  const deputies = session.results
+    .flatMap(({ mandates = [] }) => mandates)
+    .map(({ deputyId, name, email }) => ({ personId: deputyId, name, email }));
+  const voters = session.results.flatMap((result) =>
+    roundVoters(withCountedElectorate(session, { ...result, mandates: [] }), result.round),
+  );
+  const holders = roundVoters(withCurrentHolders(session), 1);
+  const recipients = [...holders, ...voters, ...deputies];
+  return [...new Map(recipients.map((item) => [item.personId, item])).values()].filter(
+    ({ personId }) => personId !== openedBy,
+  );
+};
+
+export const handler = step({
+  name: "announce-result",
+  input: AnnounceResultInput,
+  output: AnnounceResultOutput,
+  run: inject(dependencies, announceResult),
+});

@@ -1,0 +1,134 @@
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { MailBlock } from "../../platform/mails/mail-body.ts";
+import { addSeconds, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { finalResults, describeResult } from "./results.rules.ts";
+import {
+  paragraph,
+  sessionFactsBlock,
+  buildSessionMail,
+  type SessionMailRecipient,
+} from "../session/session.mails.ts";
+import { voteMessages } from "../session/votes.messages.ts";
+
+const messages = {
+  subject: (title: string) => `Đã có kết quả: ${title}`,
+  intro: "Phiên bỏ phiếu đã đóng và đã kiểm phiếu. Kết quả đã được chuyển tới từng hồ sơ.",
+  line: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
+  more: (count: number) => `và ${count} đối tượng khác, xem trên trang kết quả`,
+  button: "Xem kết quả và biên bản",
+  next: "Ông/bà không cần làm gì thêm. Biên bản có thể tải về từ trang kết quả để ký.",
+  voterIntro:
+    "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu. Kết quả như sau:",
+  check:
+    "Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận trong thư “Đã nhận phiếu của ông/bà” để tự kiểm tra rằng phiếu của mình được đếm đúng. Không cần đăng nhập.",
+  checkButton: "Kiểm tra phiếu bằng mã biên nhận",
+  linkValidity: (day: string) =>
+    `Đường dẫn bỏ phiếu mới nhất mà ông/bà đã nhận nay mở trang kết quả đến hết ${day}. Ông/bà không cần làm gì thêm.`,
+  cancelled: {
+    subject: (title: string) => `Đã hủy phiên bỏ phiếu: ${title}`,
+    intro: "Phiên bỏ phiếu này đã được hủy trước khi kiểm phiếu.",
+    reason: "Lý do",
+    secrecyNote:
+      "Không phiếu nào được mở, và khóa mở phiếu đã được xóa, nên không ai biết được ai đã chọn gì. Các đề nghị trở lại danh sách chờ, để bỏ phiếu trong một phiên sau.",
+    next: "Ông/bà không cần làm gì thêm. Nếu có phiên mới, ông/bà sẽ nhận thư mới.",
+    see: "Xem phiên",
+  },
+};
+
+/** Builds the result email for the person who opened the session. */
+export const buildOpenerResultMail = (
+  session: Session,
+  to: SessionMailRecipient,
+  publicUrl: string,
+): Mail => ({
+  ...buildSessionMail(
+    session,
+    "session-announced",
+    `session-announced-${session.id}-${to.personId}`,
+    to,
+    messages.subject(session.title),
+    [
+      paragraph(messages.intro),
+      sessionFactsBlock(session),
+      buildResultList(session),
+      { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
+      paragraph(messages.next),
+    ],
+  ),
+  mayWait: true,
+});
+
+/**
+ * Builds the result email for a voter, with instructions for checking their receipt. It contains no
+ * new ballot link, because that would revoke the existing one, which now shows the result.
+ */
+export const buildVoterResultMail = (
+  session: Session,
+  to: SessionMailRecipient,
+  publicUrl: string,
+): Mail => {
+  const linksExpireAt = addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
+  const url = `${publicUrl}${routes.receipts()}?session=${session.id}`;
+  const mail = buildSessionMail(
+    session,
+    "result-told",
+    `result-told-${session.id}-${to.personId}`,
+    to,
+    messages.subject(session.title),
+    [
+      paragraph(messages.voterIntro),
+      sessionFactsBlock(session),
+      buildResultList(session),
+      paragraph(messages.check),
+      { kind: "button", label: messages.checkButton, url },
+      paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi"))),
+    ],
+  );
+  return { ...mail, mayWait: true };
+};
+
+const maxResultLines = 60;
+
+const buildResultList = (session: Session): MailBlock => {
+  const results = finalResults(session);
+  const omittedCount = results.length - maxResultLines;
+  const lines = results
+    .slice(0, maxResultLines)
+    .map((result) =>
+      messages.line(
+        result.name,
+        voteMessages.vi.outcomes[result.outcome],
+        describeResult(result, session.results.length, "vi"),
+      ),
+    );
+  return {
+    kind: "list",
+    items: omittedCount > 0 ? [...lines, messages.more(omittedCount)] : lines,
+  };
+};
+
+/** Builds the email that notifies a voter or the desk of a cancelled session. */
+export const buildSessionCancelledMail = (
+  session: Session,
+  to: SessionMailRecipient,
+  publicUrl: string,
+): Mail => {
+  const { subject, intro, reason, secrecyNote, next, see } = messages.cancelled;
+  return buildSessionMail(
+    session,
+    "session-cancelled",
+    `session-cancelled-${session.id}-${to.personId}`,
+    to,
+    subject(session.title),
+    [
+      paragraph(intro),
+      sessionFactsBlock(session, [{ label: reason, value: session.cancelled?.reason ?? "" }]),
+      paragraph(secrecyNote),
+      paragraph(next),
+      { kind: "button", label: see, url: `${publicUrl}${routes.session(session.id)}` },
+    ],
+  );
+};

@@ -1,0 +1,103 @@
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
+import { TallySessionInput, TallySessionOutput } from "../../../schemas/runtime/steps.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { addSeconds, secondsBetween } from "../../../schemas/values/dates.ts";
+import { deadlineInWorkingHours } from "../../../schemas/values/working-days.ts";
+import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
+import { step } from "../../platform/step.ts";
+import { finalizeCancellation } from "../session/update-session.ts";
+import { findFinalTie } from "./results.rules.ts";
+import { countRound } from "./count-round.ts";
+import { castWrittenOpinions } from "./cast-written-opinions.ts";
+import { extendForUnreachedVoters } from "./extend-for-unreached.ts";
+import { extendForDowntime } from "../session/manage/extend-for-downtime.ts";
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.ballotKeys,
+  providers.ballotEncryptor,
+  providers.clock,
+  providers.hasher,
+  providers.mailRecords,
+  providers.nominations,
+  providers.operation,
+  providers.random,
+  providers.seating,
+  providers.sessions,
+];
+
+/**
+ * Workflow step that counts a round. Idempotent: a retry returns the same outcome from the stored
+ * result. An extended round stays open, and a cancelled one is never decrypted.
+ */
+export async function tallySession(
+  deps: DepsFrom<typeof dependencies>,
+  { sessionId, round }: TallySessionInput,
+): Promise<TallySessionOutput> {
+  const session = await deps.sessions.find(sessionId);
+  if (!session) throw new NotFound(`Session ${sessionId} was not found`);
+  if (session.state === "cancelled") return { outcome: "final" };
+  if (session.results.some((result) => result.round === round)) {
+    return toStepOutput(session, round, deps.clock.now());
+  }
+  if (!(await extendForDowntime(deps, session))) await extendForUnreachedVoters(deps, session);
+  const box = await deps.ballotBoxes.close(sessionId, round, deps.clock.now());
+  if (box.state === "cancelled") {
+    await finalizeCancellation(deps, session);
+    return { outcome: "final" };
+  }
+  if (box.state === "open") {
+    const secondsToAnswer = secondsBetween(deps.clock.now(), box.closesAt);
+    return { outcome: "extended", round, secondsToAnswer };
+  }
+  const key = session.keys.find((roundKey) => roundKey.round === round);
+  if (!key) throw new IllegalMove(`Round ${round} of session ${sessionId} has no ballot key`);
+  const opinions = await castWrittenOpinions(deps, session, key);
+  const result = await countRound(deps, session, round, opinions);
+  const saved = await deps.sessions.save(withRoundResult(session, result, deps.clock.now()));
+  return toStepOutput(saved, round, deps.clock.now());
+}
+
+/** Returns the session with a round's result applied: moved to the next round, counted or tied. */
+const withRoundResult = (
+  { taskToken: _taskToken, ...session }: Session,
+  result: SessionResult,
+  now: Instant,
+): Session => {
+  const results = [...session.results, result];
+  if (result.candidates.some(({ outcome }) => outcome === "second-round")) {
+    const closesAt = deadlineInWorkingHours(addSeconds(now, session.secondsToAnswer));
+    return { ...session, results, round: result.round + 1, closesAt };
+  }
+  return {
+    ...session,
+    results,
+    // A round in which everyone has voted is counted before its scheduled closing time.
+    closesAt: session.closesAt < now ? session.closesAt : now,
+    state: findFinalTie({ ...session, results }) === undefined ? "counted" : "tied",
+  };
+};
+
+/** Returns the step output that tells the workflow how to continue after a count. */
+const toStepOutput = (
+  { state, round, closesAt }: Session,
+  countedRound: number,
+  now: Instant,
+): TallySessionOutput => {
+  if (round > countedRound) {
+    return { outcome: "second-round", round, secondsToAnswer: secondsBetween(now, closesAt) };
+  }
+  return state === "tied"
+    ? { outcome: "tied", secondsToAnswer: sessionRules.secondsForChair }
+    : { outcome: "final" };
+};
+
+export const handler = step({
+  name: "tally-session",
+  input: TallySessionInput,
+  output: TallySessionOutput,
+  run: inject(dependencies, tallySession),
+});

@@ -1,0 +1,102 @@
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import { reportResumeFailure } from "../../../platform/report-failure.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { changeClosingTime } from "../update-session.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { loadPendingBallots } from "../../turnout/pending-ballots.ts";
+import { CloseSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { sessionActionMessages } from "./session-actions.messages.ts";
+
+type ActionRequest = Pick<SignedInRequest, "method" | "params" | "pageContext" | "viewer">;
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.executions,
+  providers.nominations,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
+/**
+ * Handles closing a session early, which is allowed only if the outstanding ballots cannot affect
+ * the result.
+ */
+export async function closeSessionRoute(
+  deps: DepsFrom<typeof dependencies>,
+  { method, params, pageContext, viewer }: ActionRequest,
+): Promise<Reply> {
+  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const { closed, close } = sessionActionMessages[pageContext.language];
+  const showRefusal = (title: string, next: string) =>
+    htmlReply(pageContext, SessionActionRefusedPage, { session, title, next }, 409);
+  if (session.state !== "open") return showRefusal(closed.title, closed.next);
+  if (method === "GET") {
+    const { voters, canCloseEarly } = await loadPendingBallots(deps, session);
+    return canCloseEarly
+      ? htmlReply(pageContext, CloseSessionPage, { session, missing: voters.length })
+      : showRefusal(close.no, close.noNext);
+  }
+  switch (await closeEarly(deps, session, viewer.person.id)) {
+    case "closed":
+      return seeOther(`${routes.session(session.id)}?said=close`);
+    case "may-matter":
+      return showRefusal(close.no, close.noNext);
+    case "counted":
+      return showRefusal(closed.title, closed.next);
+  }
+}
+
+/**
+ * `closed`: closed now or earlier. `may-matter`: still open, because an outstanding ballot could
+ * affect the result.
+ */
+type CloseEarlyOutcome = "closed" | "counted" | "may-matter";
+
+/**
+ * Closes the current round early if the outstanding ballots cannot affect the result, which is
+ * decided without decrypting any. Then resumes the workflow, which counts.
+ */
+async function closeEarly(
+  deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "nominations" | "seating" | "sessions">,
+  session: Session,
+  by: string,
+): Promise<CloseEarlyOutcome> {
+  if (session.state !== "open") return "counted";
+  const { round } = session;
+  if (session.closedEarly?.round === round) return resumeAsClosed(deps, session);
+  if (!(await loadPendingBallots(deps, session)).canCloseEarly) return "may-matter";
+  const at = deps.clock.now();
+  const closed = await changeClosingTime(deps, session, at, (latest) => ({
+    ...latest,
+    closedEarly: { by, at, round, from: latest.closesAt },
+  }));
+  return closed ? resumeAsClosed(deps, closed) : "counted";
+}
+
+const resumeAsClosed = async (
+  { executions }: Pick<Deps, "executions">,
+  { id, taskToken }: Session,
+): Promise<"closed"> => {
+  try {
+    if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "closed-early" });
+  } catch (error) {
+    // A retry resumes the workflow, and so does the original closing time.
+    reportResumeFailure(error, id);
+  }
+  return "closed";
+};
+
+export const handler = page({
+  name: "close-session",
+  for: audiences.sessionOrganisers,
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, closeSessionRoute),
+});

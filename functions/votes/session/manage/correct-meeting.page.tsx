@@ -1,0 +1,50 @@
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { meetingMessages } from "../meeting.messages.ts";
+import { MeetingFields } from "../meeting-fields.page.tsx";
+
+type Props = {
+  readonly session: Session;
+  readonly form: FormState;
+  /** The session is announced or cancelled. */
+  readonly isClosed: boolean;
+};
+
+/** Renders the form that corrects what the minutes will say about the meeting. */
+export const CorrectMeetingPage = ({ session, form, isClosed }: Props) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = meetingMessages[language].correct;
+  const back = { href: routes.session(session.id), label: messages.back };
+  return (
+    <Layout title={messages.title}>
+      {!isClosed && <FormProblems form={form} />}
+      <PageHead title={messages.title} caption={session.title} lead={messages.lead} />
+      {isClosed ? (
+        <Notice kind="problem" title={messages.closed}>
+          <p>{messages.closedNext}</p>
+          {pageContext.postedForm && <UnsavedInput form={form} />}
+          <p>
+            <a href={back.href}>{back.label}</a>
+          </p>
+        </Notice>
+      ) : (
+        <ConfirmStep
+          form={form}
+          action={routes.sessionMeeting(session.id)}
+          submitLabel={messages.save}
+          back={back}
+        >
+          <MeetingFields form={form} />
+        </ConfirmStep>
+      )}
+    </Layout>
+  );
+};

@@ -1,0 +1,60 @@
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import * as providers from "../../../adapters/providers.ts";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { htmlReply, type Reply, seeOther } from "../../../platform/reply.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { canCorrectMeeting, withCorrectedMeeting } from "../meeting.rules.ts";
+import { meetingForm, toMeeting, toMeetingInput } from "../meeting-form.rules.ts";
+import { updateSession } from "../update-session.ts";
+import { CorrectMeetingPage } from "./correct-meeting.page.tsx";
+
+const dependencies = [providers.clock, providers.registry, providers.sessions];
+
+/**
+ * Corrects a meeting's form, place, secretary and attendance until the result is announced. What
+ * was entered at the opening is covered by the opening digest, so a correction is appended.
+ */
+export async function correctMeeting(
+  deps: DepsFrom<typeof dependencies>,
+  { method, params, pageContext, viewer, form }: SignedInRequest,
+): Promise<Reply> {
+  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const definition = meetingForm(pageContext.language, session.electorate);
+  const storedInput = (latest: Session) => toMeetingInput(withCorrectedMeeting(latest).meeting);
+  const show = (latest: Session, state: FormState, status: number) => {
+    const isClosed = !canCorrectMeeting(latest);
+    const props = { session: latest, form: state, isClosed };
+    return htmlReply(pageContext, CorrectMeetingPage, props, isClosed ? 409 : status);
+  };
+  if (method === "GET") return show(session, definition.edit(storedInput(session)), 200);
+
+  const by = { by: viewer.person.id, at: deps.clock.now() };
+  let current = session;
+  const saved = await updateSession(deps, session, (latest) => {
+    current = latest;
+    const { values, version } = definition.parse(form, storedInput(latest));
+    if (!values || !canCorrectMeeting(latest)) return undefined;
+    const meeting = toMeeting(values) ?? {};
+    return definition.edit(toMeetingInput(meeting)).version === version
+      ? undefined
+      : {
+          ...latest,
+          meetingCorrections: [...(latest.meetingCorrections ?? []), { ...by, meeting }],
+        };
+  });
+  const parsed = definition.parse(form, storedInput(current));
+  return saved || (parsed.values && canCorrectMeeting(current))
+    ? seeOther(routes.session(session.id))
+    : show(current, parsed, parsed.status);
+}
+
+export const handler = page({
+  name: "correct-meeting",
+  for: audiences.sessionOrganisers,
+  prefetch: ({ params: { id = "" } }) => providers.sessions.get().find(id),
+  run: inject(dependencies, correctMeeting),
+});

@@ -1,0 +1,87 @@
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import type { OperationStatus, Outage } from "../../../../schemas/runtime/operation.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import {
+  addWorkingSeconds,
+  isWorkingHour,
+  workingDaySeconds,
+  workingSecondsBetween,
+} from "../../../../schemas/values/working-days.ts";
+
+/** Checks are five minutes apart, so a longer gap means that at least one failed or did not run. */
+const maxCheckGapSeconds = 450;
+
+/** Keeps the stored row small. Open votes are extended long before an outage is dropped. */
+const maxOutages = 200;
+
+/** Sorts outages and joins those that overlap. */
+export const mergeOutages = (outages: readonly Outage[]): Outage[] => {
+  const merged: Outage[] = [];
+  for (const { from, to } of outages.toSorted((a, b) => a.from.localeCompare(b.from))) {
+    const last = merged.at(-1);
+    if (last && from <= last.to) last.to = to > last.to ? to : last.to;
+    else if (from < to) merged.push({ from, to });
+  }
+  return merged.slice(-maxOutages);
+};
+
+/** Lists the recorded outages, and the one that has lasted since the last successful check. */
+export const listOutages = (
+  { outages, checkedAt }: Pick<OperationStatus, "checkedAt" | "outages">,
+  now: Instant,
+): Outage[] =>
+  checkedAt !== undefined && addSeconds(checkedAt, maxCheckGapSeconds) < now
+    ? mergeOutages([...outages, { from: checkedAt, to: now }])
+    : outages;
+
+type Round = Pick<Session, "closesAt" | "extensions" | "opensAt" | "results">;
+
+/** Returns when voting in the current round began. */
+export const roundOpensAt = ({ results, opensAt }: Round): Instant =>
+  results.at(-1)?.countedAt ?? opensAt;
+
+/** Returns the parts of the outages that lie between two moments. */
+const clipOutages = (outages: readonly Outage[], start: Instant, end: Instant): Outage[] =>
+  outages
+    .map(({ from, to }) => ({ from: from > start ? from : start, to: to < end ? to : end }))
+    .filter(({ from, to }) => from < to);
+
+const sumSeconds = (
+  outages: readonly Outage[],
+  measure: (from: Instant, to: Instant) => number,
+): number => outages.reduce((sum, { from, to }) => sum + measure(from, to), 0);
+
+const toWholeMinutes = (seconds: number): number => Math.ceil(seconds / 60) * 60;
+
+/**
+ * Returns the closing time that gives back, in working hours, what outages took from the current
+ * round since its last such extension. Undefined if nothing is owed. A brief outage counts only
+ * near the closing, when a voter cannot retry.
+ */
+export function planDowntimeExtension(
+  round: Round,
+  outages: readonly Outage[],
+  now: Instant,
+): { readonly to: Instant; readonly lostSeconds: number } | undefined {
+  const { closesAt, extensions = [] } = round;
+  const opensAt = roundOpensAt(round);
+  const madeGoodAt = extensions.findLast(({ lostSeconds, at }) => lostSeconds && at > opensAt)?.at;
+  const lost = clipOutages(outages, madeGoodAt ?? opensAt, closesAt < now ? closesAt : now);
+  const lostSeconds = sumSeconds(lost, (from, to) => (Date.parse(to) - Date.parse(from)) / 1000);
+  const workingSeconds = sumSeconds(lost, workingSecondsBetween);
+  // If every night counted, a host that is switched off after work would never close a vote.
+  const doOffHoursCount = madeGoodAt === undefined || !isWorkingHour(closesAt);
+  const offSeconds = doOffHoursCount
+    ? Math.min(lostSeconds - workingSeconds, workingDaySeconds)
+    : 0;
+  const owedSeconds = workingSeconds + offSeconds;
+  const { minOutageSeconds } = sessionRules;
+  const isNearClosing = lost.some(({ to }) => to > addSeconds(closesAt, -minOutageSeconds));
+  if (owedSeconds === 0 || (owedSeconds < minOutageSeconds && !isNearClosing)) return undefined;
+  return {
+    to: addWorkingSeconds(closesAt > now ? closesAt : now, toWholeMinutes(owedSeconds)),
+    lostSeconds: toWholeMinutes(lostSeconds),
+  };
+}

@@ -1,0 +1,127 @@
+import { Instant } from "../../../../schemas/primitives.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { serveForm } from "../../../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { addSeconds, toLocalDate, secondsBetween } from "../../../../schemas/values/dates.ts";
+import { nextWorkingTime } from "../../../../schemas/values/working-days.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { htmlReply, type Reply } from "../../../platform/reply.ts";
+import { reportResumeFailure } from "../../../platform/report-failure.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { changeClosingTime } from "../update-session.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { parseVietnamDateTime } from "../open/session-form.rules.ts";
+import { ExtendSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { extendSessionForm } from "./session-action-forms.rules.ts";
+import { sessionActionMessages } from "./session-actions.messages.ts";
+
+type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
+
+const defaultExtensionDays = 2;
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.executions,
+  providers.registry,
+  providers.sessions,
+];
+
+/**
+ * Handles extending a session. GET shows the form; POST extends, and resubmitting is idempotent.
+ */
+export async function extendSessionRoute(
+  deps: DepsFrom<typeof dependencies>,
+  request: ActionRequest,
+): Promise<Reply> {
+  const { params, pageContext, viewer } = request;
+  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const { closesAt: from } = session;
+  const showRefusal = () =>
+    htmlReply(
+      pageContext,
+      SessionActionRefusedPage,
+      { session, ...sessionActionMessages[pageContext.language].closed },
+      409,
+    );
+  if (session.state !== "open") return showRefusal();
+  const shownClosesAt = Instant.safeParse(request.form.get("from")).data ?? from;
+  const props = { session, from };
+  const date = toLocalDate(nextWorkingTime(addSeconds(from, defaultExtensionDays * 86_400)));
+  return serveForm(request, {
+    form: extendSessionForm(pageContext.language, shownClosesAt, session.opensAt),
+    defaults: { date, time: "17:00" },
+    render: (form) => ExtendSessionPage({ ...props, form }),
+    save: async (values, form) => {
+      const to = parseVietnamDateTime(values.date, values.time);
+      if (to === undefined) return { errors: {} };
+      switch (await extendSession(deps, session, viewer.person.id, shownClosesAt, to)) {
+        case "extended":
+          return `${routes.session(session.id)}?said=extend`;
+        case "changed":
+          return htmlReply(pageContext, ExtendSessionPage, { ...props, form, changed: true }, 409);
+        case "counted":
+          return showRefusal();
+      }
+    },
+  });
+}
+
+/**
+ * `extended`: now or by an earlier submission of the same form. `changed`: another user changed the
+ * closing time first.
+ */
+type ExtendOutcome = "extended" | "counted" | "changed";
+
+/**
+ * Extends the current round. `from` is the closing time that the form showed, and acts as an
+ * optimistic lock. The workflow then restarts its wait and notifies the voters. If resuming it
+ * fails, it finds the box still open at the old closing time.
+ */
+async function extendSession(
+  deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "sessions">,
+  session: Session,
+  by: string,
+  from: Instant,
+  to: Instant,
+): Promise<ExtendOutcome> {
+  if (session.state !== "open") return "counted";
+  if (session.closesAt === to) return resumeAsExtended(deps, session);
+  if (session.closesAt !== from) return "changed";
+  const { round } = session;
+  const extended = await changeClosingTime(deps, session, to, (latest) =>
+    latest.closesAt === to
+      ? latest
+      : {
+          ...latest,
+          extensions: [...(latest.extensions ?? []), { by, at: deps.clock.now(), round, from, to }],
+        },
+  );
+  return extended ? resumeAsExtended(deps, extended) : "counted";
+}
+
+const resumeAsExtended = async (
+  { executions, clock }: Pick<Deps, "clock" | "executions">,
+  { id, taskToken, closesAt }: Session,
+): Promise<"extended"> => {
+  try {
+    if (taskToken !== undefined) {
+      const secondsToAnswer = secondsBetween(clock.now(), closesAt);
+      await executions.resume(taskToken, { outcome: "extended", secondsToAnswer });
+    }
+  } catch (error) {
+    // The box stays open until the new time, which the workflow discovers when it tries to count.
+    reportResumeFailure(error, id);
+  }
+  return "extended";
+};
+
+export const handler = page({
+  name: "extend-session",
+  for: audiences.sessionOrganisers,
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, extendSessionRoute),
+});

@@ -1,0 +1,225 @@
+import { maxReminders } from "../../../../schemas/catalogue/reminder-policy.ts";
+import type { Session, Voter } from "../../../../schemas/votes/session.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { inject, type DepsFrom } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { StaleWrite } from "../../../platform/pure/errors.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { buildBallotInvitationMail } from "../../ballot/ballot-invitation.mails.ts";
+import {
+  buildDeputyInvitation,
+  ballotUrlTemplate,
+  buildBallotLink,
+} from "../../ballot/ballot-link.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { sessionDisplayState } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { withCurrentHolders } from "../../../../schemas/rules/votes/current-voters.rules.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { loadMandates } from "../../seats/seats.ts";
+import { listBallotRecipients, toMailId } from "../session.mails.ts";
+import { listUnreachedVoters } from "../../turnout/unreached.rules.ts";
+import {
+  buildBallotReminderMail,
+  buildSuccessorReminderMails,
+} from "../../turnout/ballot-reminder.mails.ts";
+import { countRoundReminders } from "../../turnout/count-reminders.ts";
+import { loadSeatedMembers } from "../seated-members.ts";
+import {
+  type ReminderOffer,
+  RemindVotersPage,
+  SessionActionRefusedPage,
+} from "./session-actions.page.tsx";
+import { sessionActionMessages } from "./session-actions.messages.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.mailer,
+  providers.mailRecords,
+  providers.publicUrl,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
+type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
+
+/**
+ * Handles reminding the members to vote. GET explains the action; POST sends the emails,
+ * once per displayed form.
+ */
+export async function remindVotersRoute(
+  deps: Parameters<typeof remindVoters>[0],
+  { method, params, form, pageContext, viewer }: ActionRequest,
+): Promise<Reply> {
+  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const showRefusal = () =>
+    htmlReply(
+      pageContext,
+      SessionActionRefusedPage,
+      { session, ...sessionActionMessages[pageContext.language].closed },
+      409,
+    );
+  if (session.state !== "open") return showRefusal();
+  const showForm = async (changed: boolean, status?: number) =>
+    htmlReply(
+      pageContext,
+      RemindVotersPage,
+      { session, changed, ...(await planReminder(deps, session)) },
+      status,
+    );
+  if (method === "GET") return showForm(false);
+  const number = Number(form.get("number"));
+  switch (await remindVoters(deps, session, viewer.person.id, number)) {
+    case "reminded":
+      return seeOther(`${routes.session(session.id)}?said=remind`);
+    case "invited":
+      return seeOther(`${routes.session(session.id)}?said=invite`);
+    case "nothing":
+      return showForm(false, 409);
+    case "changed":
+      return showForm(true, 409);
+    case "closed":
+      return showRefusal();
+  }
+}
+
+/**
+ * `reminded`: now or by an earlier submission of the same form. `changed`: another user changed the
+ * session first. `invited`: only undelivered invitations were sent again. `nothing`: there were none.
+ */
+type Reminded = "reminded" | "invited" | "nothing" | "closed" | "changed";
+
+/** Decides what the button sends. Before the opening and after the last reminder, only invitations. */
+const planReminder = async (
+  deps: DepsFrom<typeof dependencies>,
+  session: Session,
+): Promise<ReminderOffer> => {
+  const [sentCount, mandates, records] = await Promise.all([
+    countRoundReminders(deps, session),
+    loadMandates(deps, session, session.round),
+    deps.mailRecords.listBySubject(session.id),
+  ]);
+  const isOpen = sessionDisplayState(session, deps.clock.now()) !== "called";
+  if (isOpen && sentCount < maxReminders) return { sentCount, sends: "reminders" };
+  const hasUnreached = listUnreachedVoters(session, records, mandates).length > 0;
+  return { sentCount, sends: hasUnreached ? "invitations" : "nothing" };
+};
+
+/**
+ * Emails a new ballot link to every member and deputy, which revokes the previous link. Those who
+ * have voted get it too, or the outbox would show who has not. `number` comes from the form and
+ * identifies this reminder, so a retry sends only the remaining emails.
+ */
+export async function remindVoters(
+  deps: DepsFrom<typeof dependencies>,
+  session: Session,
+  by: string,
+  number: number,
+): Promise<Reminded> {
+  const { clock, sessions } = deps;
+  if (session.state !== "open" || session.closesAt <= clock.now()) return "closed";
+  const reminders = session.reminders ?? [];
+  if (number === 0 || (number !== reminders.length && number !== reminders.length + 1))
+    return "changed";
+  let reminder = reminders[number - 1];
+  if (reminder && reminder.round !== session.round) return "changed";
+  if (!reminder) {
+    const { sends } = await planReminder(deps, session);
+    if (sends === "nothing") return "nothing";
+    reminder = {
+      by,
+      at: clock.now(),
+      round: session.round,
+      ...(sends === "invitations" && { invitationsOnly: true }),
+    };
+    try {
+      await sessions.save({ ...session, reminders: [...reminders, reminder] });
+    } catch (error) {
+      if (error instanceof StaleWrite) return "changed";
+      throw error;
+    }
+  }
+  const unreached = await resendInvitations(deps, session, number);
+  if (reminder.invitationsOnly) return "invited";
+  const toRemind = (await loadSeatedMembers(deps, session)).filter(
+    ({ personId }) => !unreached.has(personId),
+  );
+  await mapInBatches(toRemind, (voter) => remindVoter(deps, session, voter, number), 5);
+  const others = buildSuccessorReminderMails(session, number, deps.publicUrl);
+  await deps.mailer.send(...others.filter(({ to }) => !unreached.has(to.personId)));
+  return "reminded";
+}
+
+/**
+ * Resends the invitation, to the current address, to every voter who did not receive it. It is sent
+ * even to those who have voted, so that its delivery does not reveal who has not.
+ */
+const resendInvitations = async (
+  deps: Pick<Deps, "mailer" | "mailRecords" | "publicUrl" | "registry" | "seating">,
+  storedSession: Session,
+  number: number,
+): Promise<ReadonlySet<string>> => {
+  const { id, round } = storedSession;
+  const mandates = await loadMandates(deps, storedSession, round);
+  const records = await deps.mailRecords.listBySubject(id);
+  const earlier = records.filter((item) => !item.id.startsWith(resendMailIdPrefix(id, number)));
+  const unreached = listUnreachedVoters(storedSession, earlier, mandates);
+  const session = withCurrentHolders(storedSession);
+  for (const { personId } of unreached) {
+    const mandate = mandates.find(({ deputyId }) => deputyId === personId);
+    const voter = session.electorate.find(
+      (item) => item.personId === (mandate?.memberId ?? personId),
+    );
+    if (!voter) continue;
+    const email = (await deps.registry.findPerson(personId))?.email ?? voter.email;
+    const voterWithCurrentEmail = { ...voter, email };
+    const mail = mandate
+      ? buildDeputyInvitation(deps, session, voter, mandate)
+      : {
+          ...buildBallotInvitationMail(
+            session,
+            voterWithCurrentEmail,
+            ballotUrlTemplate(deps.publicUrl),
+          ),
+          link: buildBallotLink(session, voterWithCurrentEmail),
+        };
+    await deps.mailer.send({
+      ...mail,
+      id: toMailId(`${resendMailIdPrefix(id, number)}${personId}`),
+    });
+  }
+  return new Set(unreached.map(({ personId }) => personId));
+};
+
+const resendMailIdPrefix = (id: string, number: number) => `ballot-again-${id}-${number}-`;
+
+const remindVoter = async (
+  deps: Pick<Deps, "mailer" | "publicUrl" | "seating">,
+  session: Session,
+  voter: Voter,
+  number: number,
+): Promise<void> => {
+  const deputy = await deps.seating.findMandate(session.id, session.round, voter.personId);
+  for (const { to, relation, mandate } of listBallotRecipients(voter, deputy)) {
+    await deps.mailer.send({
+      ...buildBallotReminderMail(
+        session,
+        to,
+        number,
+        { ballot: ballotUrlTemplate(deps.publicUrl) },
+        relation,
+      ),
+      link: buildBallotLink(session, voter, mandate),
+    });
+  }
+};
+
+export const handler = page({
+  name: "remind-voters",
+  for: audiences.sessionOrganisers,
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, remindVotersRoute),
+});

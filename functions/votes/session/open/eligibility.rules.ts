@@ -1,0 +1,52 @@
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+import type { Freeze } from "../../../../schemas/nominations/freeze.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Instant, LocalDate } from "../../../../schemas/primitives.ts";
+import type { Campaign } from "../../../../schemas/registry/registry.ts";
+import type { Candidate, Voter } from "../../../../schemas/votes/session.ts";
+import type { VoteRule } from "../../../../schemas/votes/vote-rule.ts";
+import { toLocalDate, isInForce } from "../../../../schemas/values/dates.ts";
+import { computePassRequirement } from "../../results/thresholds.rules.ts";
+
+/** Why a waiting nomination cannot be put on a session's list. */
+export type IneligibilityReason =
+  | { readonly kind: "frozen"; readonly since: Instant }
+  | { readonly kind: "published"; readonly until: Instant }
+  | { readonly kind: "on-another-list"; readonly title: string }
+  | { readonly kind: "campaign-expired"; readonly until?: LocalDate }
+  | { readonly kind: "not-secret"; readonly mayVote: number }
+  | { readonly kind: "out-of-reach"; readonly mayVote: number; readonly needed: number };
+
+/** The facts about a waiting nomination and a planned session that determine eligibility. */
+export type EligibilityFacts = {
+  readonly candidate: Pick<Candidate, "nominationId">;
+  /** Set if the nomination is frozen. */
+  readonly frozen: Pick<Freeze, "at"> | undefined;
+  /** The end of the public objection period. */
+  readonly published?: Pick<NonNullable<Nomination["published"]>, "until"> | undefined;
+  /** A province's own season belongs to no campaign. */
+  readonly campaign: Pick<Campaign, "from" | "until"> | "none-needed" | undefined;
+  readonly electorate: readonly Pick<Voter, "recusedFrom">[];
+  readonly rule: VoteRule;
+  readonly day: LocalDate;
+};
+
+/**
+ * Returns the first reason a nomination cannot be put on a session's list, or undefined if it is
+ * eligible.
+ */
+export const findIneligibilityReason = (
+  facts: EligibilityFacts,
+): IneligibilityReason | undefined => {
+  const { candidate, frozen, published, campaign, electorate, rule, day } = facts;
+  if (frozen) return { kind: "frozen", since: frozen.at };
+  if (published && toLocalDate(published.until) >= day)
+    return { kind: "published", until: published.until };
+  if (campaign !== "none-needed" && (campaign === undefined || !isInForce(campaign, day))) {
+    const until = campaign?.until;
+    return { kind: "campaign-expired", ...(until !== undefined && { until }) };
+  }
+  const { mayVote, needed, passable } = computePassRequirement(candidate, electorate, rule);
+  if (mayVote < sessionRules.minVotersForSecrecy) return { kind: "not-secret", mayVote };
+  return passable ? undefined : { kind: "out-of-reach", mayVote, needed };
+};

@@ -1,0 +1,110 @@
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { Person } from "../../../../schemas/registry/registry.ts";
+import type { RoundExtension } from "../../../../schemas/votes/session-actions.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import {
+  destinationBlocks,
+  deadlineRow,
+  toMailId,
+  paragraph,
+  paragraphForRelation,
+  sessionFactsBlock,
+  buildSessionMail,
+  type NoticeDestination,
+  type BallotRelation,
+  type SessionMailRecipient,
+} from "../session.mails.ts";
+
+const messages = {
+  extended: {
+    subject: (due: string, title: string) => `Gia hạn bỏ phiếu đến ${due}: ${title}`,
+    intro: (from: string, to: string) =>
+      `Phiên bỏ phiếu đã được gia hạn: giờ đóng phiên chuyển từ ${from} sang ${to}.`,
+    next: {
+      own: () => "Nếu chưa bỏ phiếu, xin ông/bà bỏ phiếu trước hạn mới.",
+      deputed: (deputy: string) =>
+        `Ông/bà đã cử ${deputy} bỏ phiếu thay; ${deputy} cũng được báo giờ đóng mới. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây và bấm “Tự bỏ phiếu trở lại” trước.`,
+      deputy: (member: string) =>
+        `Nếu chưa bỏ phiếu thay ${member}, xin ông/bà bỏ phiếu trước hạn mới.`,
+    },
+    everyone:
+      "Mọi thành viên nhận thư như nhau, để không ai biết được ai đã bỏ phiếu. Phiếu đã bỏ vẫn còn nguyên, không cần bỏ lại.",
+    outage: (minutes: number) =>
+      `Hệ thống bị gián đoạn ${minutes} phút trong thời gian bỏ phiếu, nên phiên được tự gia hạn để bù lại.`,
+    before: "Hạn trước",
+    after: "Hạn mới",
+  },
+  unreached: {
+    subject: (title: string) => `Thư mời bỏ phiếu chưa tới, phiên được gia hạn: ${title}`,
+    intro: (names: string, to: string) =>
+      `Đến giờ đóng phiên, thư mời bỏ phiếu chưa tới hoặc tới quá muộn: ${names}. Để không ai mất quyền bỏ phiếu vì lỗi thư, hệ thống đã tự gia hạn phiên đến ${to}. Phiếu đã bỏ vẫn còn nguyên; mọi thành viên đều được báo giờ đóng mới.`,
+    next: "Xin ông/bà hỏi lại địa chỉ thư của những người này, rồi mở trang phiên để gửi lại thư mời. Nếu địa chỉ sai hoặc người đó đã nghỉ, xin báo người quản trị sửa địa chỉ hoặc chuyển vai trò.",
+    limitNote: (times: number) =>
+      `Phiên tự gia hạn nhiều nhất ${times} lần trong một vòng; sau đó phiên đóng và được kiểm phiếu. Hệ thống không cho biết ai đã hay chưa bỏ phiếu.`,
+    button: "Mở trang phiên và gửi lại thư mời",
+  },
+};
+
+/**
+ * Builds the email that notifies a member or deputy of an extension. It is the same whether or not
+ * they have voted.
+ */
+export const buildExtensionMail = (
+  session: Session,
+  voter: SessionMailRecipient,
+  {
+    number,
+    from,
+    to,
+    lostSeconds,
+  }: Pick<RoundExtension, "from" | "lostSeconds" | "to"> & { readonly number: number },
+  destination: NoticeDestination,
+  relation: BallotRelation,
+): Mail => {
+  const [before, after] = [formatDateTime(from, "vi"), formatDateTime(to, "vi")];
+  return buildSessionMail(
+    session,
+    "ballot-extended",
+    toMailId(`ballot-extended-${session.id}-${number}-${voter.personId}`),
+    voter,
+    messages.extended.subject(formatShortDate(toLocalDate(to)), session.title),
+    [
+      paragraph(messages.extended.intro(before, after)),
+      ...(lostSeconds === undefined ? [] : [paragraph(messages.extended.outage(lostSeconds / 60))]),
+      sessionFactsBlock(session, [
+        { label: messages.extended.before, value: before },
+        { label: messages.extended.after, value: after },
+      ]),
+      paragraphForRelation(messages.extended.next, relation),
+      ...destinationBlocks(session, destination),
+      paragraph(messages.extended.everyone),
+    ],
+  );
+};
+
+/**
+ * Builds the email that notifies a session's organisers of an automatic extension caused by
+ * undelivered invitations.
+ */
+export const buildUnreachedVotersMail = (
+  session: Session,
+  { id: personId, name, email }: Person,
+  { number, to, unreached = [] }: RoundExtension & { readonly number: number },
+  url: string,
+): Mail =>
+  buildSessionMail(
+    session,
+    "voters-unreached",
+    `voters-unreached-${session.id}-${number}-${personId}`,
+    { personId, name, email },
+    messages.unreached.subject(session.title),
+    [
+      paragraph(messages.unreached.intro(unreached.join(", "), formatDateTime(to, "vi"))),
+      sessionFactsBlock(session, [deadlineRow(session)]),
+      paragraph(messages.unreached.next),
+      { kind: "button", label: messages.unreached.button, url },
+      paragraph(messages.unreached.limitNote(sessionRules.maxAutoExtensions)),
+    ],
+  );

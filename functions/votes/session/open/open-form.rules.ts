@@ -1,0 +1,85 @@
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import type { Candidate, Voter } from "../../../../schemas/votes/session.ts";
+import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
+import { field } from "../../../platform/forms/field.rules.ts";
+import { defineForm, type ValuesOf } from "../../../platform/forms/form.rules.ts";
+import { legacyFormReason } from "../../../platform/pure/legacy-form-reason.ts";
+import { dayField, timeField } from "../schedule-fields.rules.ts";
+import {
+  changingList,
+  describeMeetingErrors,
+  meetingFields,
+  validateMeeting,
+} from "../meeting-form.rules.ts";
+import { openingMessages } from "./opening.messages.ts";
+import type { SessionForm } from "./session-form.rules.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+
+const { maxAgendaLines, maxAgendaLineLength, maxExplanationLength } = sessionRules;
+
+/**
+ * The form that opens a session. The lists are needed only to render it: `prepareSession` checks the
+ * nominations and members against those of the opening day.
+ */
+export const openSessionForm = (
+  language: Language,
+  eligible: readonly Candidate[] = [],
+  electorate: readonly Voter[] = [],
+) => {
+  const messages = openingMessages[language].form;
+  const prose = (name: "agenda" | "keptReason" | "note", maxChars: number, rows: number) =>
+    field.optional(
+      field.prose({
+        label: messages[name],
+        hint: messages[`${name}Hint`],
+        maxChars,
+        rows,
+        printed: true,
+      }),
+    );
+  return defineForm(
+    language,
+    {
+      title: field.line({
+        label: messages.name,
+        hint: messages.nameHint,
+        error: messages.errors["title-missing"](),
+        maxChars: 200,
+      }),
+      nominations: changingList({
+        label: messages.nominations,
+        hint: messages.nominationsHint,
+        options: eligible.map(({ nominationId, name, position, award, province }) => ({
+          value: nominationId,
+          label: labelNominee({ name, position }),
+          hint: `${shortAwardName(award)[language]} · ${province}`,
+        })),
+      }),
+      keptReason: field.ifAbsent(legacyFormReason, prose("keptReason", maxExplanationLength, 2)),
+      opensDate: field.optional(
+        dayField(language, {
+          label: messages.opensDate,
+          hint: messages.opensDateHint,
+        }),
+      ),
+      opensTime: field.optional(
+        timeField(language, { label: messages.opensTime, hint: messages.opensTimeHint }),
+      ),
+      date: dayField(language, {
+        label: messages.date,
+        hint: messages.dateHint,
+      }),
+      time: timeField(language, { label: messages.time, hint: messages.timeHint }),
+      note: prose("note", 2000, 6),
+      agenda: prose("agenda", 2 * maxAgendaLines * maxAgendaLineLength, 4),
+      ...meetingFields(language, electorate),
+    },
+    (values) => describeMeetingErrors(language, validateMeeting(values)),
+  );
+};
+
+export const toSessionForm = (values: ValuesOf<typeof openSessionForm>): SessionForm => {
+  const { keptReason = "", opensDate = "", opensTime = "", note = "", agenda = "" } = values;
+  return { ...values, keptReason, opensDate, opensTime, note, agenda };
+};

@@ -1,0 +1,183 @@
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import type { Candidate, Voter } from "../../../../schemas/votes/session.ts";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { DataTable } from "../../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { SummaryList } from "../../../platform/components/summary-list.tsx";
+import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { Form, FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
+import { OptionalFields } from "../../../platform/forms/optional-fields.page.tsx";
+import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { meetingFieldNames } from "../meeting-fields.page.tsx";
+import { meetingMessages } from "../meeting.messages.ts";
+import { openingMessages } from "./opening.messages.ts";
+import type { openSessionForm } from "./open-form.rules.ts";
+import type { IneligibilityReason } from "./eligibility.rules.ts";
+import { Fold } from "../../../platform/components/fold.tsx";
+
+type Props = {
+  /**
+   * The new session's id, generated in advance so that submitting the form twice opens only one
+   * session.
+   */
+  readonly formId: string;
+  readonly bodyName: string;
+  readonly seasonName: string;
+  /** Set for a bloc: its units without a voter, and where it records a meeting instead. */
+  readonly bloc?: { readonly unrepresented: readonly string[]; readonly meetingPath: string };
+  /** The nominations that may be voted on. */
+  readonly eligible: readonly Candidate[];
+  readonly ineligible: readonly {
+    readonly nomination: ListedNomination;
+    readonly why: IneligibilityReason;
+  }[];
+  readonly electorate: readonly Voter[];
+  readonly quorum: number;
+  readonly form: StateOf<typeof openSessionForm>;
+};
+
+/** Renders the form for opening a session: its nominations, electorate and voting period. */
+export const OpenSessionPage = (props: Props) => {
+  const pageContext = usePageContext();
+  const { formId, bodyName, seasonName, eligible, ineligible, form, bloc } = props;
+  const { language } = pageContext;
+  const messages = openingMessages[language].form;
+  const meeting = meetingMessages[language];
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <PageHead title={messages.title} caption={seasonName} lead={messages.lead(bodyName)} />
+      {bloc && (
+        <p>
+          <a href={bloc.meetingPath}>{blocVoteMessages[language].recordInstead}</a>
+        </p>
+      )}
+      {bloc && bloc.unrepresented.length > 0 && (
+        <Notice
+          kind="warning"
+          title={blocVoteMessages[language].unrepresented(bloc.unrepresented.join("; "))}
+        >
+          <p>{blocVoteMessages[language].unrepresentedNext}</p>
+        </Notice>
+      )}
+      {eligible.length === 0 ? (
+        <p class="empty" id="nominations">
+          {messages.empty}
+        </p>
+      ) : (
+        <Form form={form} action={pageContext.path} draftChoices>
+          <input type="hidden" name="id" value={formId} />
+          <FormFields form={form} names={["title", "nominations"]} />
+          <OptionalFields form={form} title={messages.folds.kept} names={["keptReason"]} />
+          <IneligibleNominationList ineligible={ineligible} />
+          <FormFields form={form} names={["date", "time"]} />
+          <OptionalFields
+            form={form}
+            title={messages.folds.later}
+            names={["opensDate", "opensTime"]}
+          />
+          <OptionalFields form={form} title={messages.folds.note} names={["note", "agenda"]} />
+          <OptionalFields form={form} title={meeting.title} names={meetingFieldNames}>
+            <p>{meeting.lead}</p>
+          </OptionalFields>
+          <ElectorateTable {...props} />
+          <div class="acts">
+            <Button name="step" value="preview">
+              {messages.button}
+            </Button>
+          </div>
+        </Form>
+      )}
+      {eligible.length === 0 && pageContext.postedForm && <UnsavedInput form={form} />}
+      {eligible.length === 0 && <IneligibleNominationList ineligible={ineligible} />}
+    </Layout>
+  );
+};
+
+const ElectorateTable = ({ eligible, electorate, quorum }: Props) => {
+  const { language } = usePageContext();
+  const messages = openingMessages[language].form;
+  const recusedNames = ({ recusedFrom }: Voter) =>
+    eligible
+      .filter(({ nominationId }) => recusedFrom.includes(nominationId))
+      .map(({ name }) => name);
+  return (
+    <Fold title={messages.electorate} result={messages.quorum(quorum, electorate.length)}>
+      <DataTable
+        caption={messages.electorate}
+        captionHidden
+        columns={[
+          { key: "name", title: messages.electorateColumns.name },
+          { key: "recused", title: messages.electorateColumns.recused },
+        ]}
+        rows={electorate.map((voter) => ({
+          name: voter.name,
+          recused: recusedNames(voter).join("; ") || "–",
+        }))}
+      />
+    </Fold>
+  );
+};
+
+type IneligibleNomination = {
+  readonly nomination: ListedNomination;
+  readonly why: IneligibilityReason;
+};
+
+type IneligibleListProps = {
+  readonly ineligible: readonly IneligibleNomination[];
+};
+
+/**
+ * Renders the waiting nominations that cannot be voted on now, each with the reason. Renders
+ * nothing if there are none.
+ */
+export const IneligibleNominationList = ({ ineligible }: IneligibleListProps) => {
+  const { language } = usePageContext();
+  const messages = openingMessages[language];
+  return ineligible.length === 0 ? null : (
+    <section aria-labelledby="left-out">
+      <h2 id="left-out">{messages.leftOut}</h2>
+      <p>{messages.leftOutLead}</p>
+      <SummaryList
+        rows={ineligible.map(({ nomination, why }) => ({
+          label: labelNominee(nomination.nominee),
+          value: (
+            <>
+              {describeIneligibility(why, language)}
+              <div class="hint">{awardTitle(nomination.award, language)}</div>
+            </>
+          ),
+        }))}
+      />
+    </section>
+  );
+};
+
+const describeIneligibility = (why: IneligibilityReason, language: Language): string => {
+  const messages = openingMessages[language].why;
+  switch (why.kind) {
+    case "frozen":
+      return messages.frozen(formatShortDate(toLocalDate(why.since)));
+    case "published":
+      return messages.published(formatShortDate(toLocalDate(why.until)));
+    case "on-another-list":
+      return messages["on-another-list"](why.title);
+    case "campaign-expired":
+      return why.until === undefined
+        ? messages.campaign
+        : messages.campaignSince(formatShortDate(why.until));
+    case "not-secret":
+      return messages["not-secret"](why.mayVote, sessionRules.minVotersForSecrecy);
+    case "out-of-reach":
+      return messages["out-of-reach"](why.mayVote, why.needed);
+  }
+};

@@ -1,0 +1,107 @@
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
+import { lacksCluster } from "../../../../schemas/rules/registry/cluster.rules.ts";
+import { isInForce, toLocalDate } from "../../../../schemas/values/dates.ts";
+import { type Blocker, deskSeat, type Obligation } from "../../../../schemas/work/obligation.ts";
+import type { DossierRecord, VoteConditions } from "../../../../schemas/work/work-records.ts";
+import {
+  aboutStage,
+  administratorTakesOver,
+  currentStageName,
+} from "../../../nominations/dossier/dossier-work.rules.ts";
+import type { Viewer } from "../../../platform/pure/page-context.ts";
+import { blocsPath, newBlocSessionPath } from "../bloc-paths.rules.ts";
+import { listOpenableBodies } from "../session-body.rules.ts";
+
+type OpeningKind =
+  | "bloc"
+  | "blocMeeting"
+  | "blocSession"
+  | "cluster"
+  | "clusterSession"
+  | "councilSession"
+  | "sessionForLeader"
+  | "takeOver";
+
+/** A vote is opened by the cluster's leader or, for the council, by the desk. */
+export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligation<OpeningKind>[] {
+  const { nomination, season, vote } = dossier;
+  const { holder, clusterId, since, wait, published } = nomination;
+  const stageName = currentStageName(dossier);
+  if (stageName === undefined || !season || !vote || !holder) return [];
+  const stage = aboutStage(nomination, now);
+  const askedAt = [stage.deadline?.askedAt ?? since, published?.until ?? ""].toSorted().at(-1);
+  const opening = {
+    ...stage,
+    deadline: stage.deadline && { ...stage.deadline, askedAt: askedAt ?? since },
+    responsible: [holder],
+    takesOver: [administratorTakesOver(nomination)],
+    blockedBy: stage.blockedBy ?? findVoteBlocker(nomination, vote, now),
+    stalledSince: wait?.extensions?.findLast(({ reason }) => reason === "vote-undecided")?.at,
+  };
+  const at = (href: string, name: string) => ({ href, group: { key: href, name } });
+  if (season.allianceId !== undefined) {
+    const { cluster: bloc } = vote;
+    const { blocMeeting: meeting } = nomination;
+    const own = { ...opening, takesOver: undefined };
+    if (!bloc)
+      return [{ ...own, kind: "bloc", ...at(blocsPath(season), season.name), stalledSince: since }];
+    if (!meeting)
+      return [{ ...own, kind: "blocSession", ...at(newBlocSessionPath(season, bloc), bloc.name) }];
+    const mayAct = ({ person }: Viewer) => !meeting.authorIds.includes(person.id);
+    return [{ ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), bloc.name), mayAct }];
+  }
+  const path = `${routes.newSession()}?season=${season.id}&body=`;
+  if (stageName === "council-vote")
+    return [{ ...opening, kind: "councilSession", ...at(`${path}council`, season.name) }];
+  if (lacksCluster(nomination) || clusterId === undefined) {
+    const clusters = at(
+      `${routes.registrySubject("clusters")}?year=${season.year}`,
+      String(season.year),
+    );
+    return [{ ...opening, kind: "cluster", ...clusters, stalledSince: since }];
+  }
+  const { cluster } = vote;
+  const desk = {
+    seat: deskSeat,
+    kind: "sessionForLeader",
+    digest: "always",
+    ...at(`${path}cluster&cluster=${clusterId}`, `${cluster?.name ?? clusterId}: ${season.name}`),
+  } as const;
+  return [
+    {
+      ...opening,
+      kind: "clusterSession",
+      ...at(`${path}cluster`, season.name),
+      takesOver: [desk, ...opening.takesOver],
+      mayAct: (viewer) => listOpenableBodies(viewer, cluster ? [cluster] : []).length > 0,
+      // The reminders are now the desk's. The leader can still open the vote.
+      digest: wait?.passedOn ? "never" : "always",
+    },
+  ];
+}
+
+function findVoteBlocker(
+  nomination: ListedNomination,
+  { campaign, cluster, seats, session }: VoteConditions,
+  now: Instant,
+): Blocker | undefined {
+  const today = toLocalDate(now);
+  if (session) return "session";
+  // A bloc with too few voters can still decide in a meeting.
+  if (lacksCluster(nomination) || isProvincial(nomination)) return undefined;
+  if (nomination.published && nomination.published.until >= now) return "publication";
+  if (!campaign || !isInForce(campaign, today)) return "campaign";
+  const voters = seats.filter(
+    (seat) =>
+      isInForce(seat, today) &&
+      (cluster
+        ? seat.role === "cluster-voter" && cluster.members.includes(seat.organisationId)
+        : seat.role === "council-member" || seat.role === "council-chair"),
+  );
+  const count = new Set(voters.map(({ personId }) => personId)).size;
+  return count < sessionRules.minVotersForSecrecy ? "voters" : undefined;
+}

@@ -1,0 +1,298 @@
+import { defineMessages } from "../../../platform/messages/catalogue.ts";
+
+/**
+ * Messages for opening a session: the form, the reasons a nomination is ineligible, and the
+ * preview.
+ */
+export const openingMessages = defineMessages({
+  vi: {
+    form: {
+      title: "Mở phiên bỏ phiếu",
+      lead: (body: string) =>
+        `${body}. Bước sau cho xem lại toàn bộ trước khi mở; chưa có gì được gửi đi ở bước này.`,
+      name: "Tên phiên",
+      nameHint:
+        "Hiện trên phiếu và trong thư; biên bản ghi theo hình thức khen thưởng. Ví dụ: Bình xét Cờ thi đua năm 2022",
+      note: "Ghi chú chuẩn bị",
+      noteHint: "Điều thành viên cần biết trước khi bỏ phiếu; hiện trên phiếu và trong thư.",
+      agenda: "Chương trình",
+      agendaHint: "Mỗi việc một dòng. Ví dụ: Thông qua danh sách đề nghị",
+      opensDate: "Ngày mở phiên",
+      opensDateHint:
+        "Để trống nếu nhận phiếu ngay khi gửi thư mời. Nếu chọn ngày sau, thư mời vẫn gửi ngay và nói rõ từ lúc nào được bỏ phiếu.",
+      opensTime: "Giờ mở phiên",
+      opensTimeHint: "Giờ Việt Nam, ví dụ 08:00",
+      date: "Ngày đóng phiên",
+      dateHint: "Sau ngày giờ này, ai chưa bỏ phiếu được ghi là vắng mặt.",
+      time: "Giờ đóng phiên",
+      timeHint: "Giờ Việt Nam, ví dụ 17:00",
+      nominations: "Danh sách đề nghị",
+      nominationsHint: "Bỏ chọn những đề nghị để lại phiên sau, và ghi lý do ở dưới.",
+      keptReason: "Lý do để lại phiên sau",
+      keptReasonHint:
+        "Cần khi bỏ chọn đề nghị nào. Đơn vị đề nghị nhận lý do này qua thư; trang phiên và biên bản cũng ghi.",
+      empty: "Không có hồ sơ nào đang chờ đơn vị này bình xét trong đợt này.",
+      electorate: "Thành phần bỏ phiếu",
+      electorateColumns: { name: "Họ và tên", unit: "Đơn vị", recused: "Không bỏ phiếu cho" },
+      quorum: (quorum: number, members: number) =>
+        `${members} thành viên; cần ít nhất ${quorum} người bỏ phiếu thì phiên mới có kết quả.`,
+      places: (places: number) => `Còn ${places} Cờ thi đua cụm được đề nghị trong đợt này.`,
+      folds: {
+        kept: "Lý do để đề nghị lại phiên sau",
+        later: "Hẹn giờ bắt đầu bỏ phiếu",
+        note: "Ghi chú và chương trình",
+      },
+      button: "Xem lại trước khi mở",
+      errors: {
+        "title-missing": () => "Cần tên phiên, ví dụ: Bình xét Cờ thi đua năm 2022",
+        "agenda-lines": () => "Chương trình dài hơn 20 dòng",
+        "agenda-line-long": () => "Có dòng trong chương trình dài hơn 200 ký tự",
+        "opens-unreadable": () =>
+          "Cần cả ngày và giờ mở, ví dụ: 12/10/2022 và 08:00; hoặc để trống cả hai để mở ngay",
+        "opens-past": () => "Ngày mở đã qua; để trống cả ngày và giờ nếu mở ngay",
+        "opens-too-late": () => "Ngày mở cách hôm nay nhiều nhất 60 ngày",
+        "date-unreadable": () => "Cần ngày và giờ đóng, ví dụ: 16/10/2022 và 17:00",
+        "closes-too-soon": () => "Giờ đóng phải sau giờ mở ít nhất 10 phút",
+        "closes-too-late": () => "Một phiên mở nhiều nhất 60 ngày",
+        "nobody-listed": () => "Chọn ít nhất một đề nghị để bỏ phiếu",
+        "not-waiting": () =>
+          "Có đề nghị không còn chờ bình xét (đã rút, hoặc đã vào phiên khác). Danh sách dưới đây là danh sách hiện nay",
+        "no-electorate": () => "Đơn vị này chưa có thành viên nào được ghi trong danh bạ",
+        "left-out": (names: string) =>
+          `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
+        "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
+        "no-places-of-kind": (names: string) =>
+          `Cụm không còn Cờ thi đua cho loại đối tượng này trong đợt; xin bỏ chọn: ${names}`,
+        "no-places": () =>
+          "Cụm đã đề nghị đủ số Cờ thi đua của đợt này; xin bỏ chọn các đề nghị Cờ",
+        "no-places-in-bloc": () => "Khối đã đề nghị đủ số Cờ thi đua và Bằng khen của đợt này",
+      },
+    },
+    leftOut: "Không đưa vào danh sách lần này",
+    leftOutLead: "Các đề nghị sau vẫn được giữ nguyên và chờ phiên sau.",
+    why: {
+      frozen: (day: string) =>
+        `Đang tạm dừng xét từ ${day}, vì có việc liên quan chưa kết luận; khi được xét tiếp thì vào phiên sau.`,
+      published: (day: string) =>
+        `Đang được công khai để lấy ý kiến đến hết ngày ${day}; mở phiên sau ngày đó.`,
+      "on-another-list": (title: string) => `Đang ở trong danh sách của phiên khác: ${title}.`,
+      campaign: "Phong trào thi đua của đợt này không còn hiệu lực vào ngày của phiên.",
+      campaignSince: (day: string) =>
+        `Phong trào thi đua của đợt này đã hết hiệu lực ngày ${day}, trước ngày của phiên.`,
+      "not-secret": (mayVote: number, least: number) =>
+        `Sau khi trừ người cùng đơn vị, cùng tỉnh, chỉ còn ${mayVote} người bỏ phiếu; cần ít nhất ${least} để phiếu được kín.`,
+      "out-of-reach": (mayVote: number, needed: number) =>
+        `Cần ${needed} phiếu đồng ý mà chỉ ${mayVote} người được bỏ phiếu, nên không thể đạt dù mọi người đồng ý.`,
+    },
+    preview: {
+      title: "Xem lại trước khi mở phiên",
+      lead: "Chưa có gì được gửi đi. Khi mở, danh sách và thành phần bỏ phiếu được chốt, và thư mời được gửi ngay.",
+      session: "Phiên",
+      opens: "Nhận phiếu từ",
+      atOnce: "ngay khi gửi thư mời",
+      voters: "Người được mời",
+      invited: (invited: number) => `${invited} thành viên nhận thư mời với đường dẫn riêng.`,
+      notInvited: (names: string) =>
+        `Không được mời, vì cùng đơn vị hoặc cùng tỉnh với mọi đối tượng: ${names}.`,
+      recusedFrom: (names: string) => `Không bỏ phiếu cho: ${names}`,
+      fromAll: "Bỏ phiếu cho mọi đối tượng",
+      quorum: (quorum: number, mayVote: number) =>
+        `Phiên có kết quả khi ít nhất ${quorum} trên ${mayVote} người được mời bỏ phiếu.`,
+      list: "Danh sách bỏ phiếu",
+      columns: {
+        name: "Đối tượng",
+        award: "Hình thức khen thưởng",
+        mayVote: "Người bỏ phiếu",
+        needed: "Cần đồng ý",
+      },
+      neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
+      keptBack: (names: string, reason: string) =>
+        `Để lại phiên sau theo lựa chọn của ông/bà: ${names}.${reason && ` Lý do: ${reason}`}`,
+      rules: "Quy tắc kiểm phiếu",
+      ruleDay: (day: string) => `Theo quy định có hiệu lực ngày ${day}.`,
+      regulated: (number: string, issuer: string) =>
+        `Trong đó có quy định số ${number} của ${issuer}.`,
+      passing: {
+        percent: (percent: number) => `Đạt khi từ ${percent}% trở lên đồng ý`,
+        share: (parts: number, of: number) => `Đạt khi từ ${parts}/${of} trở lên đồng ý`,
+        majority: "Đạt khi trên một nửa đồng ý",
+      },
+      basis: {
+        counted: {
+          "without-recused":
+            "tính trên tất cả thành viên được bỏ phiếu cho đối tượng đó, cả người vắng mặt",
+          "all-members":
+            "tính trên tất cả thành viên, cả người vắng mặt và người không được bỏ phiếu",
+        },
+        "left-out": {
+          "without-recused": "tính trên số thành viên đã bỏ phiếu cho đối tượng đó",
+          "all-members":
+            "tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó",
+        },
+      },
+      ties: {
+        "by-score": "Xếp theo số phiếu đồng ý; bằng phiếu thì theo điểm thẩm định.",
+        "votes-only": "Chỉ xếp theo số phiếu đồng ý, không xét điểm thẩm định.",
+      },
+      returning: (parts: number, of: number) =>
+        `Không đạt mà từ ${parts}/${of} trở lên đề nghị bổ sung thì hồ sơ được trả lại.`,
+      rounds: (rounds: number) =>
+        rounds === 1
+          ? "Bằng nhau ở vị trí cuối cùng thì chủ tọa quyết định ngay, không bỏ phiếu lại."
+          : `Bằng nhau ở vị trí cuối cùng thì bỏ phiếu lại; nhiều nhất ${rounds} vòng, sau đó chủ tọa quyết định.`,
+      places: (places: number) => `Cụm còn được đề nghị ${places} Cờ.`,
+      source: (source: string) => `Căn cứ: ${source}.`,
+      defaultSource: "Mức mặc định của hệ thống, chưa có quy định xác nhận.",
+      unconfirmed: "Chưa đối chiếu với nguyên văn nghị định.",
+      then: "Mở rồi thì không sửa được danh sách và thành phần; có thể gia hạn, nhắc, hoặc hủy phiên khi chưa kiểm phiếu.",
+      open: "Mở phiên và gửi thư mời",
+      edit: "Sửa lại",
+    },
+  },
+  en: {
+    form: {
+      title: "Open a session",
+      lead: (body: string) =>
+        `${body}. You can review everything on the next page. Nothing is sent until you confirm.`,
+      name: "Session name",
+      nameHint:
+        "Shown on the ballot and in the Vietnamese emails; the minutes name the award instead. Example: Bình xét Cờ thi đua năm 2022",
+      note: "Preparatory note",
+      noteHint:
+        "What members should know before they vote. Shown on the ballot and in the invitation email.",
+      agenda: "Agenda",
+      agendaHint: "One item per line. Example: Adopt the list of nominees",
+      opensDate: "Opening day",
+      opensDateHint:
+        "Leave empty to open voting immediately. If you choose a later day, the invitations are still sent now and say when voting opens.",
+      opensTime: "Opening time",
+      opensTimeHint: "Time in Vietnam, for example 08:00",
+      date: "Closing day",
+      dateHint: "Members who have not voted by then are recorded as absent.",
+      time: "Closing time",
+      timeHint: "Time in Vietnam, for example 17:00",
+      nominations: "Nominees",
+      nominationsHint:
+        "Untick any that you want to leave for a later session, and give the reason below.",
+      keptReason: "Reason for leaving nominees for a later session",
+      keptReasonHint:
+        "Required if you untick any. It is emailed to the nominating unit, and shown on the session page and in the minutes.",
+      empty: "No nominations from this season are waiting for this body.",
+      electorate: "Electorate",
+      electorateColumns: { name: "Name", unit: "Organisation", recused: "Does not vote on" },
+      quorum: (quorum: number, members: number) =>
+        `${members} members; at least ${quorum} must vote for the session to be valid.`,
+      places: (places: number) => `The cluster has ${places} flags left this season.`,
+      folds: {
+        kept: "Why nominations are left for later",
+        later: "Start the vote later",
+        note: "Note and agenda",
+      },
+      button: "Review before opening",
+      errors: {
+        "title-missing": () =>
+          "Enter a session name, in Vietnamese, for example: Bình xét Cờ thi đua năm 2022",
+        "agenda-lines": () => "The agenda is longer than 20 lines",
+        "agenda-line-long": () => "A line of the agenda is longer than 200 characters",
+        "opens-unreadable": () =>
+          "Enter an opening day and time, for example 12/10/2022 and 08:00, or leave both empty to open immediately",
+        "opens-past": () =>
+          "The opening day has passed. Leave the day and time empty to open immediately",
+        "opens-too-late": () => "The opening day must be within 60 days of today",
+        "date-unreadable": () => "Enter a closing day and time, for example 16/10/2022 and 17:00",
+        "closes-too-soon": () => "The session must close at least 10 minutes after it opens",
+        "closes-too-late": () => "A session can stay open for at most 60 days",
+        "nobody-listed": () => "Tick at least one nomination",
+        "not-waiting": () =>
+          "Some nominations are no longer waiting (they were withdrawn or are on another list). The list below has been updated",
+        "no-electorate": () => "The registry lists no members of this body",
+        "left-out": (names: string) =>
+          `These cannot be put on the list: ${names}. The reasons are shown below. Your other choices have been kept`,
+        "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
+        "no-places-of-kind": (names: string) =>
+          `The cluster has no flags left this season for this kind of nominee. Untick: ${names}`,
+        "no-places": () => "The cluster has used all its flags. Untick the flag nominations",
+        "no-places-in-bloc": () => "The bloc has used all its flags and certificates this season",
+      },
+    },
+    leftOut: "Not on the list this time",
+    leftOutLead: "These nominations stay as they are and wait for a later session.",
+    why: {
+      frozen: (day: string) =>
+        `On hold since ${day}, because a related matter is unresolved. It can go on a later list once the hold is lifted.`,
+      published: (day: string) =>
+        `Published for public objections until the end of ${day}. Open the session after that.`,
+      "on-another-list": (title: string) => `On the list of another session: ${title}.`,
+      campaign: "This season’s campaign is not in force on the day of the session.",
+      campaignSince: (day: string) =>
+        `This season’s campaign ended on ${day}, before the day of the session.`,
+      "not-secret": (mayVote: number, least: number) =>
+        `Excluding those from the same unit or province, ${mayVote === 1 ? "only one member" : `${mayVote} members`} may vote. A secret vote needs at least ${least}.`,
+      "out-of-reach": (mayVote: number, needed: number) =>
+        `It needs ${needed} votes in favour, but only ${mayVote} may vote, so it cannot pass even if everyone agrees.`,
+    },
+    preview: {
+      title: "Review the session before opening it",
+      lead: "Nothing has been sent yet. Opening the session fixes the list and the electorate, and sends the invitations immediately.",
+      session: "Session",
+      opens: "Voting opens",
+      atOnce: "as soon as the invitations are sent",
+      voters: "Who is invited",
+      invited: (invited: number) =>
+        `${invited} members will each receive an email with their own link.`,
+      notInvited: (names: string) =>
+        `Not invited, because they are from the same unit or province as every nominee: ${names}.`,
+      recusedFrom: (names: string) => `Does not vote on: ${names}`,
+      fromAll: "Votes on every nominee",
+      quorum: (quorum: number, mayVote: number) =>
+        `The session is valid if at least ${quorum} of the ${mayVote} invited members vote.`,
+      list: "What is voted on",
+      columns: { name: "Nominee", award: "Award", mayVote: "May vote", needed: "Votes needed" },
+      neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
+      keptBack: (names: string, reason: string) =>
+        `Left for a later session, as you chose: ${names}.${reason && ` Reason: ${reason}`}`,
+      rules: "How the votes are counted",
+      ruleDay: (day: string) => `Under the rules in force on ${day}.`,
+      regulated: (number: string, issuer: string) =>
+        `They include regulation ${number} issued by ${issuer}.`,
+      passing: {
+        percent: (percent: number) => `Passes if ${percent}% or more agree`,
+        share: (parts: number, of: number) => `Passes if ${parts}/${of} or more agree`,
+        majority: "Passes if more than half agree",
+      },
+      basis: {
+        counted: {
+          "without-recused":
+            "out of all members who may vote on the nominee, including absent members",
+          "all-members": "out of all members, including absent and recused members",
+        },
+        "left-out": {
+          "without-recused": "out of the members who voted on the nominee",
+          "all-members": "out of the members who voted on the nominee and those who are recused",
+        },
+      },
+      ties: {
+        "by-score": "Nominees are ranked by votes in favour, then by appraised score.",
+        "votes-only": "Nominees are ranked by votes in favour only, not by appraised score.",
+      },
+      returning: (parts: number, of: number) =>
+        `A nominee that does not pass is returned if ${parts}/${of} or more ask for a supplement.`,
+      rounds: (rounds: number) =>
+        rounds === 1
+          ? "If there is a tie for the last place, the chair decides without another round."
+          : `Nominees tied for the last place are voted on again, for at most ${rounds} rounds in total. After that, the chair decides.`,
+      places: (places: number) => `The cluster may still put forward ${places} flags.`,
+      source: (source: string) => `Basis: ${source}.`,
+      defaultSource: "This is a system default that no regulation has confirmed yet.",
+      unconfirmed: "Not yet checked against the text of the decree.",
+      then: "The list and the electorate cannot be changed after opening. Until the count, you can extend or cancel the session and send reminders.",
+      open: "Open the session and send the invitations",
+      edit: "Make changes",
+    },
+  },
+});
+
+export const suggestedTitle = {
+  lead: { cluster: "Bình xét, suy tôn", council: "Xét" },
+  general: (year: number) => `khen thưởng năm ${year}`,
+};

@@ -1,0 +1,226 @@
+import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { DataTable } from "../../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { SummaryList } from "../../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
+import { sessionRule } from "../applicable-rule.rules.ts";
+import { describeVoteRule } from "../describe-rule.rules.ts";
+import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { describeMeeting } from "../meeting.rules.ts";
+import { sessionMessages } from "../sessions.messages.ts";
+import { hasLimitedPlaces, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { quorumForList, computePassRequirement } from "../../results/thresholds.rules.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { IneligibleNominationList } from "./open-session.page.tsx";
+import { openingMessages } from "./opening.messages.ts";
+import type { SessionForm } from "./session-form.rules.ts";
+import type { IneligibilityReason } from "./eligibility.rules.ts";
+
+type Props = {
+  /** The session that confirming would open. Not stored yet. */
+  readonly session: Session;
+  readonly seasonName: string;
+  readonly form: SessionForm;
+  /** Names of the eligible nominees that were not selected. */
+  readonly keptBack: readonly string[];
+  readonly ineligible: readonly {
+    readonly nomination: ListedNomination;
+    readonly why: IneligibilityReason;
+  }[];
+};
+
+/**
+ * Renders the preview of a session before it is opened: its details, voters, nominees and counting
+ * rules.
+ */
+export const PreviewSessionPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { session, seasonName, keptBack, ineligible } = props;
+  const messages = openingMessages[language].preview;
+  return (
+    <Layout title={messages.title}>
+      <PageHead title={messages.title} caption={seasonName} lead={messages.lead} />
+      <SessionSummary session={session} />
+      <InvitedVoters session={session} />
+      <NomineeTable session={session} />
+      {keptBack.length > 0 && (
+        <p>{messages.keptBack(keptBack.join("; "), session.keptBack?.reason ?? "")}</p>
+      )}
+      <IneligibleNominationList ineligible={ineligible} />
+      <CountingRules session={session} />
+      <ConfirmOpening {...props} />
+    </Layout>
+  );
+};
+
+const SessionSummary = ({ session }: Pick<Props, "session">) => {
+  const { language } = usePageContext();
+  const { show } = sessionMessages[language];
+  const messages = openingMessages[language].preview;
+  const { title, bodyName, calledAt, opensAt, closesAt, note, agenda = [] } = session;
+  const opens = calledAt === undefined ? messages.atOnce : formatDateTime(opensAt, language);
+  return (
+    <SummaryList
+      rows={[
+        { label: messages.session, value: title },
+        { label: sessionMessages[language].columns.body, value: bodyName },
+        { label: messages.opens, value: opens },
+        { label: show.closes, value: formatDateTime(closesAt, language) },
+        ...(agenda.length === 0
+          ? []
+          : [{ label: openingMessages[language].form.agenda, value: agenda.join("\n") }]),
+        ...(note === "" ? [] : [{ label: show.note, value: note }]),
+        ...describeMeeting(session, language),
+      ]}
+    />
+  );
+};
+
+const InvitedVoters = ({ session }: Pick<Props, "session">) => {
+  const { language } = usePageContext();
+  const messages = openingMessages[language].preview;
+  const { candidates, electorate, opensAt } = session;
+  const invited = roundVoters(session, 1);
+  const notInvited = electorate.filter((voter) => !invited.includes(voter));
+  const candidateName = (id: string) =>
+    candidates.find((candidate) => candidate.nominationId === id)?.name ?? id;
+  return (
+    <section aria-labelledby="invited">
+      <h2 id="invited">{messages.voters}</h2>
+      <p>
+        {messages.invited(invited.length)}{" "}
+        {messages.quorum(
+          quorumForList(candidates, electorate, toLocalDate(opensAt), session),
+          invited.length,
+        )}
+      </p>
+      <SummaryList
+        rows={invited.map(({ name, recusedFrom }) => ({
+          label: name,
+          value:
+            recusedFrom.length === 0
+              ? messages.fromAll
+              : messages.recusedFrom(recusedFrom.map(candidateName).join("; ")),
+        }))}
+      />
+      {notInvited.length > 0 && (
+        <p>{messages.notInvited(notInvited.map(({ name }) => name).join("; "))}</p>
+      )}
+    </section>
+  );
+};
+
+const ConfirmOpening = ({ session, form }: Props) => {
+  const { language, path } = usePageContext();
+  const messages = openingMessages[language].preview;
+  return (
+    <ConfirmStep
+      action={path}
+      submitLabel={messages.open}
+      preview={{ step: "open", edit: messages.edit }}
+      values={{
+        ...Object.fromEntries(Object.entries(form).map(([name, value]) => [name, value ?? ""])),
+        id: session.id,
+      }}
+    >
+      <p>{messages.then}</p>
+    </ConfirmStep>
+  );
+};
+
+type NomineeTableProps = {
+  readonly session: Pick<
+    Session,
+    "candidates" | "electorate" | "opensAt" | "regulations" | "rules"
+  >;
+};
+
+/** Renders a session's nominees, with the number of eligible voters and votes needed for each. */
+const NomineeTable = ({ session }: NomineeTableProps) => {
+  const { language } = usePageContext();
+  const messages = openingMessages[language].preview;
+  const day = toLocalDate(session.opensAt);
+  return (
+    <DataTable
+      caption={messages.list}
+      columns={[
+        { key: "name", title: messages.columns.name },
+        { key: "award", title: messages.columns.award },
+        { key: "mayVote", title: messages.columns.mayVote, numeric: true },
+        { key: "needed", title: messages.columns.needed, numeric: true },
+      ]}
+      rows={session.candidates.map((candidate) => {
+        const { mayVote, needed, basis } = computePassRequirement(
+          candidate,
+          session.electorate,
+          sessionRule(session, candidate.award, day),
+        );
+        return {
+          name: labelNominee(candidate),
+          award: awardTitle(candidate.award, language),
+          mayVote: String(mayVote),
+          needed: messages.neededOf(needed, basis),
+        };
+      })}
+    />
+  );
+};
+
+type CountingRulesProps = {
+  readonly session: Pick<
+    Session,
+    | "candidates"
+    | "opensAt"
+    | "flagPlaces"
+    | "allianceId"
+    | "meritPlaces"
+    | "placesByKind"
+    | "regulations"
+    | "rules"
+  >;
+};
+
+/** Renders the voting rule of each award on the session's opening day, with its legal source. */
+const CountingRules = ({ session }: CountingRulesProps) => {
+  const { language } = usePageContext();
+  const messages = openingMessages[language].preview;
+  const day = toLocalDate(session.opensAt);
+  const awards = [...new Set(session.candidates.map(({ award }) => award))];
+  const { regulations = [] } = session;
+  return (
+    <section aria-labelledby="rules">
+      <h2 id="rules">{messages.rules}</h2>
+      <p>{messages.ruleDay(formatShortDate(day))}</p>
+      {regulations.map(({ number, issuer }) => (
+        <p>{messages.regulated(number, issuer)}</p>
+      ))}
+      {awards.map((award) => (
+        <>
+          <h3>{awardTitle(award, language)}</h3>
+          <ul>
+            {describeVoteRule(
+              sessionRule(session, award, day),
+              { hasPlaces: hasLimitedPlaces({ award }), isBloc: session.allianceId !== undefined },
+              language,
+            ).map((line) => (
+              <li>{line}</li>
+            ))}
+          </ul>
+        </>
+      ))}
+      {session.flagPlaces !== undefined && (
+        <p>
+          {session.allianceId === undefined
+            ? messages.places(session.flagPlaces)
+            : blocVoteMessages[language].places(session.flagPlaces, session.meritPlaces ?? 0)}
+        </p>
+      )}
+      {session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
+    </section>
+  );
+};

@@ -1,0 +1,166 @@
+import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+import { type Instant, Line, LocalDate } from "../../../../schemas/primitives.ts";
+import type { Season } from "../../../../schemas/registry/registry.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { addSeconds, toLocalDate } from "../../../../schemas/values/dates.ts";
+import { nextWorkingTime } from "../../../../schemas/values/working-days.ts";
+import { readTime } from "../schedule-fields.rules.ts";
+import type { MeetingError, MeetingFormInput } from "../meeting-form.rules.ts";
+import { suggestedTitle } from "./opening.messages.ts";
+
+export type SessionForm = MeetingFormInput & {
+  readonly title: string;
+  readonly note: string;
+  /** One item per line. */
+  readonly agenda: string;
+  /** If this and `opensTime` are empty, the session opens immediately. */
+  readonly opensDate: string;
+  readonly opensTime: string;
+  readonly date: string;
+  readonly time: string;
+  readonly nominations: readonly string[];
+  /** Why the unselected nominations are deferred to a later session. */
+  readonly keptReason: string;
+};
+
+export type SessionFormError = ListOrScheduleError | MeetingError;
+
+type ListOrScheduleError = {
+  readonly field: "agenda" | "opensDate" | "date" | "nominations" | "keptReason";
+  readonly problem:
+    | "agenda-lines"
+    | "agenda-line-long"
+    | "opens-unreadable"
+    | "opens-past"
+    | "opens-too-late"
+    | "date-unreadable"
+    | "closes-too-soon"
+    | "closes-too-late"
+    | "nobody-listed"
+    | "not-waiting"
+    | "no-electorate"
+    | "left-out"
+    | "no-places"
+    | "no-places-of-kind"
+    | "no-places-in-bloc"
+    | "kept-missing";
+  /** Names of the nominees that the error concerns. */
+  readonly names?: readonly string[];
+};
+
+type ParseSessionFormResult =
+  | {
+      readonly outcome: "complete";
+      /** When voting opens: now, unless a later time was entered. */
+      readonly opensAt: Instant;
+      readonly closesAt: Instant;
+      readonly agenda: readonly string[];
+      readonly form: SessionForm;
+    }
+  | { readonly outcome: "incomplete"; readonly errors: readonly SessionFormError[] };
+
+/** Checks the list, the agenda and, against `now`, the opening and closing times. */
+export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSessionFormResult => {
+  const agenda = parseAgendaLines(formInput.agenda);
+  const opensAt = parseOpeningTime(formInput, now);
+  const closesAt = parseVietnamDateTime(formInput.date, formInput.time);
+  const errors: SessionFormError[] = [
+    ...(formInput.nominations.length === 0
+      ? [{ field: "nominations", problem: "nobody-listed" } as const]
+      : []),
+    ...validateOpeningTime(opensAt, now),
+    ...validateClosingTime(closesAt, opensAt ?? now),
+    ...validateAgenda(agenda),
+  ];
+  if (opensAt === undefined || closesAt === undefined || errors.length > 0) {
+    return { outcome: "incomplete", errors };
+  }
+  const form = { ...formInput, agenda: agenda.join("\n") };
+  return { outcome: "complete", opensAt: opensAt > now ? opensAt : now, closesAt, agenda, form };
+};
+
+const parseAgendaLines = (formInput: string): string[] =>
+  formInput
+    .split(/\r?\n/u)
+    .map((line) => Line.parse(line))
+    .filter((line) => line !== "");
+
+const validateAgenda = (agenda: readonly string[]): SessionFormError[] => {
+  if (agenda.length > sessionRules.maxAgendaLines)
+    return [{ field: "agenda", problem: "agenda-lines" }];
+  return agenda.some((line) => line.length > sessionRules.maxAgendaLineLength)
+    ? [{ field: "agenda", problem: "agenda-line-long" }]
+    : [];
+};
+
+const parseOpeningTime = (
+  { opensDate, opensTime }: Pick<SessionForm, "opensDate" | "opensTime">,
+  now: Instant,
+): Instant | undefined =>
+  opensDate.trim() === "" && opensTime.trim() === ""
+    ? now
+    : parseVietnamDateTime(opensDate, opensTime);
+
+/**
+ * An opening time earlier today is accepted, because it may have passed while the form was open.
+ */
+const validateOpeningTime = (opensAt: Instant | undefined, now: Instant): SessionFormError[] => {
+  if (opensAt === undefined) return [{ field: "opensDate", problem: "opens-unreadable" }];
+  if (toLocalDate(opensAt) < toLocalDate(now))
+    return [{ field: "opensDate", problem: "opens-past" }];
+  return opensAt > addSeconds(now, sessionRules.maxOpenSeconds)
+    ? [{ field: "opensDate", problem: "opens-too-late" }]
+    : [];
+};
+
+const validateClosingTime = (
+  closesAt: Instant | undefined,
+  opensAt: Instant,
+): SessionFormError[] => {
+  if (closesAt === undefined) return [{ field: "date", problem: "date-unreadable" }];
+  if (closesAt < addSeconds(opensAt, sessionRules.minOpenSeconds)) {
+    return [{ field: "date", problem: "closes-too-soon" }];
+  }
+  return closesAt > addSeconds(opensAt, sessionRules.maxOpenSeconds)
+    ? [{ field: "date", problem: "closes-too-late" }]
+    : [];
+};
+
+type TitleInput = {
+  readonly season: Pick<Season, "name" | "year">;
+  readonly body: Session["body"];
+};
+
+/**
+ * Suggests a session title from the voting body and the season. It heads the emails, so it is
+ * Vietnamese in every language. It does not repeat a verb that the season's name starts with, and
+ * leaves out the body's name, which is always shown next to it.
+ */
+export const suggestSessionTitle = ({ season: { name, year }, body }: TitleInput): string => {
+  const { lead, general } = suggestedTitle;
+  const verb = /^(bình xét|suy tôn|xét)([ ,]|$)/iu;
+  const subject = name.trim().replace(/^xét (?=tặng|khen thưởng|đề nghị)/iu, "");
+  if (verb.test(subject)) return subject;
+  if (/^(tặng|khen thưởng|đề nghị)/iu.test(subject)) return `${lead[body]} ${lowerFirst(subject)}`;
+  return /^năm \d+$/iu.test(subject)
+    ? `${lead[body]} ${general(year)}`
+    : `${lead[body]}: ${subject}`;
+};
+
+const lowerFirst = (text: string): string =>
+  text.slice(0, 1).toLocaleLowerCase("vi") + text.slice(1);
+
+/** Parses a date and a time of day in Vietnam time (UTC+7). Returns undefined if either is invalid. */
+export const parseVietnamDateTime = (day: string, text: string): Instant | undefined => {
+  const time = readTime(text);
+  if (!LocalDate.safeParse(day).success || time === undefined) return;
+  return new Date(`${day}T${time}:00.000+07:00`).toISOString();
+};
+
+const defaultSessionDays = 5;
+
+/**
+ * Returns the default closing day for a new session: five days from now, moved to a working day.
+ */
+export const suggestClosingDay = (now: Instant): LocalDate =>
+  toLocalDate(nextWorkingTime(addSeconds(now, defaultSessionDays * 86_400)));

@@ -1,0 +1,128 @@
+import { reportHandledError } from "../../../platform/report-failure.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { secondsBetween } from "../../../../schemas/values/dates.ts";
+import { StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import { attachPastAwards } from "../../../nominations/eligibility/past-awards.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { isSessionUnfinished } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { loadWaitingListWithHistory, type WaitingListWithHistory } from "../session-nominations.ts";
+import type { SessionFormError } from "./session-form.rules.ts";
+import { type OpenSessionInput, listUnselected, prepareSession } from "./prepare-session.ts";
+
+/**
+ * The opened session, or the validation errors. `elsewhere`: another unfinished session already has
+ * all the selected nominations.
+ */
+type OpenSessionResult =
+  | { readonly outcome: "opened" | "elsewhere"; readonly session: Session }
+  | { readonly outcome: "refused"; readonly errors: readonly SessionFormError[] };
+
+/**
+ * Stores a new session with its fixed list and electorate, and starts its workflow. Of concurrent
+ * attempts on the same nominees only one succeeds, and none includes a nominee that is withdrawn or
+ * frozen at the same moment.
+ */
+export function openSession(
+  deps: Pick<
+    Deps,
+    "clock" | "earlierAwards" | "executions" | "nominations" | "registry" | "sessions"
+  >,
+  input: OpenSessionInput,
+): Promise<OpenSessionResult> {
+  return retryOnConflict(
+    async (attempt): Promise<OpenSessionResult> => {
+      const waiting =
+        attempt === 1
+          ? input.waiting
+          : await loadWaitingListWithHistory(deps, input.season, input.body);
+      // A resubmitted form returns the existing session, even though its nominations are no
+      // longer waiting.
+      const existing = await deps.sessions.find(input.id);
+      if (existing) return startWorkflow(deps, existing, input);
+      const selected = await reloadSelected(deps, input.form.nominations, waiting);
+      const unselected = listUnselected(input.form, waiting, deps.clock.now());
+      const all = { ...selected, nominations: [...selected.nominations, ...unselected] };
+      const prepared = await prepareSession(deps, { ...input, waiting: all });
+      if (prepared.outcome === "refused") {
+        const session = findSessionWithAll(input.form.nominations, waiting);
+        return session ? { outcome: "elsewhere", session } : prepared;
+      }
+      // Awards are found by the plain names, so they are attached first.
+      const candidates = distinguishNamesakes(
+        await attachPastAwards(deps, prepared.session.candidates, selected.nominations),
+      );
+      const session = await tryStoreSession(deps, { ...prepared.session, candidates }, selected);
+      if (session) return startWorkflow(deps, session, input);
+      throw new StaleWrite(
+        `The nominations of session ${input.id} changed while it was being opened`,
+      );
+    },
+    {
+      maxAttempts: 16,
+      onExhausted: (cause) => {
+        throw new Unavailable(`The nominations of session ${input.id} keep changing`, {
+          cause,
+        });
+      },
+    },
+  );
+}
+
+/** Reloads the selected nominations by id, because the listing may be stale. */
+const reloadSelected = async (
+  { nominations }: Pick<Deps, "nominations">,
+  selectedIds: readonly string[],
+  waiting: WaitingListWithHistory,
+): Promise<WaitingListWithHistory> => {
+  const listed = waiting.nominations.filter(({ id }) => selectedIds.includes(id));
+  const found = await nominations.findMany(listed.map(({ id }) => id));
+  const stillWaiting = listed.flatMap(({ id, visit }) =>
+    found.filter(
+      (nomination) =>
+        nomination.id === id && nomination.visit === visit && nomination.state === "in-stage",
+    ),
+  );
+  return { ...waiting, nominations: stillWaiting };
+};
+
+/** Stores the new session. Returns undefined if its nominations changed concurrently. */
+const tryStoreSession = async (
+  { sessions }: Pick<Deps, "sessions">,
+  session: Session,
+  list: WaitingListWithHistory,
+): Promise<Session | undefined> => {
+  try {
+    return await sessions.create(session, list);
+  } catch (error) {
+    // Conflicting transactions can also fail as `Unavailable`.
+    if (error instanceof Unavailable) reportHandledError(error, "Store session");
+    if (error instanceof StaleWrite || error instanceof Unavailable) return undefined;
+    throw error;
+  }
+};
+
+/** Finds an unfinished session that contains all the selected nominations. */
+const findSessionWithAll = (
+  selectedIds: readonly string[],
+  { earlier }: WaitingListWithHistory,
+): Session | undefined =>
+  earlier.find(
+    (session) =>
+      isSessionUnfinished(session) &&
+      selectedIds.length > 0 &&
+      selectedIds.every((id) => session.candidates.some(({ nominationId }) => nominationId === id)),
+  );
+
+/** Starts the session's workflow now, even if voting opens later. */
+const startWorkflow = async (
+  { executions, clock }: Pick<Deps, "clock" | "executions">,
+  session: Session,
+  { openedBy }: OpenSessionInput,
+) => {
+  if (session.openedBy !== openedBy)
+    throw new StaleWrite(`Session ${session.id} already exists and was opened by another user`);
+  await executions.startSession(session, secondsBetween(clock.now(), session.closesAt));
+  return { outcome: "opened", session } as const;
+};

@@ -1,0 +1,76 @@
+import * as providers from "../../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { findViewerSeat } from "../../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../../platform/reply.ts";
+import { listVisibleSessions } from "../find-session.ts";
+import { listOpenableBodies } from "../session-body.rules.ts";
+import { hasWaitingNominations } from "../session-nominations.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
+import { selectCurrentLinks } from "../../../work/records/current-links.rules.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.nominations,
+  providers.operation,
+  providers.registry,
+  providers.sessions,
+  providers.taskSources,
+];
+
+/**
+ * Handles the paginated page that lists the sessions the viewer may see, by season, with links to
+ * open new ones.
+ */
+export async function listSessions(
+  deps: DepsFrom<typeof dependencies>,
+  { pageContext, viewer, query }: Pick<SignedInRequest, "pageContext" | "viewer" | "query">,
+): Promise<Reply> {
+  const now = deps.clock.now();
+  const [{ items, next }, clusters, { silentVotes }, links] = await Promise.all([
+    listVisibleSessions(deps, viewer, query.get("after") ?? undefined),
+    deps.registry.listClusters(Number(toLocalDate(now).slice(0, 4))),
+    deps.operation.load(),
+    deps.taskSources.listLinksSentTo(viewer.person.email, now),
+  ]);
+  const seasons = await Promise.all(
+    items.map(async ({ season, clusters, sessions: visible }): Promise<SeasonSessions> => {
+      const openable = listOpenableBodies(viewer, clusters).map(async (body) => ({
+        kind: body.kind,
+        name:
+          body.kind === "council" ? voteMessages[pageContext.language].council : body.cluster.name,
+        hasWaitingNominations: await hasWaitingNominations(deps, season, body),
+      }));
+      return { season, sessions: visible, openable: await Promise.all(openable) };
+    }),
+  );
+  const ownLinks = selectCurrentLinks(links, viewer.seats).filter(
+    ({ purpose, deputyFor }) => purpose === "ballot" && deputyFor === undefined,
+  );
+  const ownVotes = items
+    .flatMap(({ sessions }) => sessions)
+    .filter(({ state, closesAt }) => state === "open" && closesAt > now)
+    .filter(({ id, round }) =>
+      ownLinks.some(({ subjectId, occasion }) => subjectId === id && occasion === round),
+    );
+  return htmlReply(pageContext, SessionsPage, {
+    seasons: seasons.filter((entry) => entry.sessions.length > 0 || entry.openable.length > 0),
+    now,
+    ownVotes,
+    silentVotes: silentVotes.filter(({ sessionId }) =>
+      items.some(({ sessions }) => sessions.some(({ id }) => id === sessionId)),
+    ),
+    ledClusters: clusters.filter(({ leader }) => findViewerSeat(viewer, ["cluster-voter"], leader)),
+    earlierUrl: next && `${routes.sessions()}?after=${next}`,
+  });
+}
+
+export const handler = page({
+  name: "list-sessions",
+  for: "anyone-signed-in",
+  prefetch: () => providers.operation.get().load(),
+  run: inject(dependencies, listSessions),
+});

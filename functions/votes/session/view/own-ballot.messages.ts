@@ -1,0 +1,22 @@
+import { defineMessages } from "../../../platform/messages/catalogue.ts";
+
+/** Messages for a member who needs a new ballot link. */
+export const ownBallotMessages = defineMessages({
+  vi: {
+    title: "Phiếu của ông/bà",
+    lead: "Ông/bà bỏ phiếu tại đây, hoặc bằng đường dẫn trong thư mời. Đã bỏ phiếu rồi thì không cần làm gì thêm.",
+    open: "Mở lá phiếu",
+    actHint: "Khi thư mới được gửi, đường dẫn cũ không dùng được nữa.",
+    act: "Gửi lại đường dẫn bỏ phiếu cho tôi",
+    sent: (email: string) =>
+      `Đường dẫn bỏ phiếu được gửi tới ${email}, mỗi giờ nhiều nhất một thư.`,
+  },
+  en: {
+    title: "Your ballot",
+    lead: "Vote here, or through the link in your invitation. If you have voted, there is nothing more to do.",
+    open: "Open my ballot",
+    actHint: "The old link stops working once the new one is sent.",
+    act: "Email me my ballot link again",
+    sent: (email: string) => `Your ballot link goes to ${email}, at most once an hour.`,
+  },
+});

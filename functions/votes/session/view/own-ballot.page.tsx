@@ -1,0 +1,54 @@
+import { withCurrentHolders } from "../../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { ownBallotMessages } from "./own-ballot.messages.ts";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../../platform/components/forms/field.tsx";
+
+type Props = {
+  readonly session: Session;
+  readonly isSent: boolean;
+};
+
+/** Offers a member of an open session a new ballot link, whether or not they have voted. */
+export const OwnBallot = ({ session, isSent }: Props) => {
+  const { viewer } = usePageContext();
+  const person = viewer?.person;
+  const voters = roundVoters(withCurrentHolders(session), session.round);
+  if (!person || !voters.some(({ personId }) => personId === person.id)) return null;
+  const sentTo = isSent ? person.email : undefined;
+  return <OwnBallotForm sessionId={session.id} sentTo={sentTo} />;
+};
+
+type FormProps = {
+  readonly sessionId: string;
+  /** The session's title, on a page that lists several. */
+  readonly title?: string;
+  /** The address to which a link has just been sent. */
+  readonly sentTo?: string | undefined;
+};
+
+/** Opens the viewer's ballot, or emails them a new link to it. */
+export const OwnBallotForm = ({ sessionId, title, sentTo }: FormProps) => {
+  const { language } = usePageContext();
+  const messages = ownBallotMessages[language];
+  const id = `own-ballot-${sessionId}`;
+  return (
+    <section aria-labelledby={id}>
+      <h2 id={id}>{title === undefined ? messages.title : `${messages.title}: ${title}`}</h2>
+      {sentTo !== undefined && <Notice kind="done" title={messages.sent(sentTo)} />}
+      <ConfirmStep action={routes.sessionBallot(sessionId)} submitLabel={messages.open}>
+        <p>{messages.lead}</p>
+      </ConfirmStep>
+      <form method="post" action={routes.sessionLink(sessionId)}>
+        <CsrfField />
+        <Button kind="secondary">{messages.act}</Button>
+        <p class="hint">{messages.actHint}</p>
+      </form>
+    </section>
+  );
+};

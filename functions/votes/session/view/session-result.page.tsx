@@ -1,0 +1,174 @@
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { DataTable } from "../../../platform/components/data-table.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
+import { sessionRule } from "../applicable-rule.rules.ts";
+import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
+import { receiptMessages } from "../../ballot/receipts/receipts.messages.ts";
+import { finalResults, describeResult, resultAward } from "../../results/results.rules.ts";
+import type { PublishedResult } from "../../results/secrecy.rules.ts";
+import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { sessionMessages } from "../sessions.messages.ts";
+import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
+import { summaryCardMessages } from "../../../nominations/dossier/view/summary-card.messages.ts";
+import { StateTag } from "../../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+
+type Props = { readonly session: Session };
+
+/**
+ * Renders an announced session's result: the counts, the explanation of each outcome and the
+ * published votes.
+ */
+export const SessionResultSection = ({ session }: Props) => {
+  const { language } = usePageContext();
+  const messages = sessionMessages[language].show;
+  const results = finalResults(session);
+  const awards = [...new Set(results.map(({ award }) => award))];
+  const unanimous = results.filter((result) => result.unanimous).map(({ name }) => name);
+  const anyQuorum = session.results.some(({ quorate }) => quorate);
+  const bases = new Set(
+    awards.map((award) => {
+      const { absent, basis } = sessionRule(session, award, toLocalDate(session.opensAt));
+      return session.allianceId === undefined
+        ? voteMessages[language].basis[absent][basis]
+        : blocVoteMessages[language].basis;
+    }),
+  );
+  return (
+    <>
+      <h2>{messages.results}</h2>
+      <p>
+        <a href={routes.sessionMinutesPdf(session.id)}>{messages.minutes}</a>
+      </p>
+      {session.results.map(({ round, present, mayVote, quorum, quorate }) => (
+        <p>
+          {session.results.length > 1 && `${messages.round} ${round}: `}
+          {quorate || mayVote === 0
+            ? `${messages.quorum(present, mayVote, quorum)} ${quorate ? messages.quorate : messages.inquorate}`
+            : voteMessages[language].noQuorum(present, mayVote, quorum)}
+        </p>
+      ))}
+      {session.results.map(
+        ({ damage }) =>
+          damage && (
+            <Notice kind="problem" title={voteMessages[language].damagedTitle}>
+              <p>{voteMessages[language].damaged(damage)}</p>
+            </Notice>
+          ),
+      )}
+      {anyQuorum && Array.from(bases, (basis) => <p>{basis}</p>)}
+      {anyQuorum && session.placesByKind && (
+        <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>
+      )}
+      {awards.map((award) => (
+        <ResultTable
+          session={session}
+          caption={messages.resultsOf(awardTitle(award, language))}
+          results={results.filter((result) => result.award === award)}
+        />
+      ))}
+      {unanimous.length > 0 && (
+        <Notice kind="warning" title={messages.unanimousTitle}>
+          <p>{messages.unanimous(unanimous.join("; "))}</p>
+        </Notice>
+      )}
+      {anyQuorum && <PublishedVoteLists session={session} />}
+      <p>
+        <a href={`${routes.receipts()}?session=${session.id}`}>{receiptMessages[language].link}</a>
+      </p>
+      {session.results.map(({ round, digest }) => (
+        <p class="hint">
+          {messages.digest}
+          {session.results.length > 1 && ` (${messages.round.toLocaleLowerCase()} ${round})`}:{" "}
+          <code>{digest}</code>
+        </p>
+      ))}
+    </>
+  );
+};
+
+type TableProps = Props & {
+  readonly caption: string;
+  readonly results: readonly PublishedResult[];
+};
+
+const ResultTable = ({ session, caption, results }: TableProps) => {
+  const { language } = usePageContext();
+  const messages = sessionMessages[language].show;
+  const { columns } = messages;
+  const hasRanks = results.some(({ rank }) => rank !== undefined);
+  const hasCounts = results.some(({ withheld }) => !withheld);
+  const countColumn = (key: "agree" | "disagree" | "returned" | "abstain" | "recused" | "absent") =>
+    ({ key, title: columns[key], numeric: true }) as const;
+  return (
+    <DataTable
+      caption={caption}
+      columns={[
+        { key: "name", title: columns.name },
+        ...(hasRanks ? [{ key: "rank", title: columns.rank, numeric: true } as const] : []),
+        ...(hasCounts
+          ? [
+              countColumn("agree"),
+              countColumn("disagree"),
+              countColumn("returned"),
+              countColumn("abstain"),
+            ]
+          : []),
+        countColumn("recused"),
+        countColumn("absent"),
+        { key: "needed", title: columns.needed, numeric: true },
+        { key: "outcome", title: columns.outcome },
+      ]}
+      rows={results.map((result) => ({
+        name: result.name,
+        rank: result.rank === undefined ? "–" : String(result.rank),
+        agree: result.withheld ? "–" : String(result.agree),
+        disagree: result.withheld ? "–" : String(result.disagree),
+        returned: result.withheld ? "–" : String(result.returned),
+        abstain: result.withheld ? "–" : String(result.abstain),
+        recused: String(result.recused),
+        absent: result.withheld && result.why === "withdrawn" ? "–" : String(result.absent),
+        needed: messages.neededOf(result.needed, result.basis),
+        outcome: (
+          <span>
+            <strong>{voteMessages[language].outcomes[result.outcome]}.</strong>{" "}
+            {describeResult(result, session.results.length, language)}
+          </span>
+        ),
+      }))}
+    />
+  );
+};
+
+/** The chosen nominees, which lead an announced session's page. */
+export const WinnersCard = ({ session }: Props) => {
+  const { language } = usePageContext();
+  const winners = finalResults(session).filter(({ outcome }) => outcome === "chosen");
+  if (winners.length === 0) return null;
+  return (
+    <div class="card winners">
+      <h2>{sessionMessages[language].show.winners(winners.length)}</h2>
+      <ul class="votes">
+        {winners.map((winner) => (
+          <li>
+            <p>
+              <strong>{winner.name}</strong>{" "}
+              <span class="facts">{shortAwardName(resultAward(winner))[language]}</span>
+            </p>
+            <StateTag
+              shape="tick"
+              text={summaryCardMessages[language].result({
+                sessionId: session.id,
+                ...(!winner.withheld && { votes: winner }),
+              })}
+            />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+};

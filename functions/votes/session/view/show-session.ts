@@ -1,0 +1,105 @@
+import type { Session } from "../../../../schemas/votes/session.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../../platform/page.ts";
+import { htmlReply, type Reply } from "../../../platform/reply.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { loadVisibleSession, loadSessionActorNames } from "../find-session.ts";
+import { loadPendingBallots } from "../../turnout/pending-ballots.ts";
+import { toOpinionSummary, type OpinionSummary } from "../../opinion/opinion-summary.rules.ts";
+import { sessionDisplayState, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { withCurrentHolders } from "../../../../schemas/rules/votes/current-voters.rules.ts";
+import { loadMandates } from "../../seats/seats.ts";
+import { mayManageSession, getOpinionReaderRole } from "../session-body.rules.ts";
+import { listUnreachedNames } from "../../turnout/unreached.rules.ts";
+import { SessionPage, type SessionAction } from "./session.page.tsx";
+import { findSilence } from "../../turnout/silence.rules.ts";
+
+type SessionPageRequest = Pick<SignedInRequest, "params" | "query" | "pageContext" | "viewer">;
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.mailRecords,
+  providers.nominations,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
+export async function showSession(
+  deps: DepsFrom<typeof dependencies>,
+  { params, query, pageContext, viewer }: SessionPageRequest,
+): Promise<Reply> {
+  const { session, season, clusters } = await loadVisibleSession(deps, viewer, params["id"]);
+  const mayRun = mayManageSession(viewer, session, clusters);
+  const [box, opinions, mandates, management, mails] = await Promise.all([
+    deps.ballotBoxes.find(session.id, session.round),
+    loadOpinionSummaries(deps, session),
+    loadVisibleDeputies(deps, session),
+    mayRun && session.state === "open" ? loadPendingBallots(deps, session) : undefined,
+    mayRun ? deps.mailRecords.listBySubject(session.id) : [],
+  ]);
+  const names = await loadSessionActorNames(deps, session, opinions);
+  return htmlReply(pageContext, SessionPage, {
+    session,
+    seasonName: season.name,
+    box,
+    names,
+    openedBy: names.get(session.openedBy) ?? session.openedBy,
+    management,
+    mayManage: mayRun,
+    unreached: mayRun ? listUnreachedNames(session, mails, deps.clock.now()) : [],
+    silence: findSilence(session, box, deps.clock.now()),
+    isLinkSent: query.get("said") === "link",
+    confirmedAction: parseConfirmedAction(query),
+    displayState: sessionDisplayState(session, deps.clock.now()),
+    mandates,
+    opinions,
+    readsOpinions: getOpinionReaderRole(viewer, session, clusters) !== undefined,
+  });
+}
+
+/**
+ * Loads the written opinions of the open round, or those of all rounds once the result is
+ * announced.
+ */
+const loadOpinionSummaries = async (
+  { ballotBoxes }: Pick<Deps, "ballotBoxes">,
+  session: Session,
+): Promise<OpinionSummary[]> => {
+  const { id, round, state, results } = session;
+  const countedOpinions = results.flatMap(({ opinions = [] }) => opinions);
+  if (state !== "open") return state === "announced" ? countedOpinions : [];
+  const found = await Promise.all(
+    roundVoters(withCurrentHolders(session), round).map(({ personId }) =>
+      ballotBoxes.findOpinion(id, round, personId),
+    ),
+  );
+  return found.flatMap((opinion) => (opinion ? toOpinionSummary(opinion) : []));
+};
+
+/**
+ * Loads the deputies to display. While a round is open, seats that were handed over are omitted,
+ * because a change of deputy would reveal whether the seat had voted.
+ */
+const loadVisibleDeputies = async (deps: Pick<Deps, "seating">, session: Session) => {
+  if (session.state !== "open") return session.results.at(-1)?.mandates ?? [];
+  const handedOverIds = new Set(
+    (session.passed ?? []).flatMap(({ memberId, personId }) => [memberId, personId]),
+  );
+  const deputies = await loadMandates(deps, session, session.round);
+  return deputies.filter(({ memberId }) => !handedOverIds.has(memberId));
+};
+
+const actions = ["extend", "remind", "invite", "close", "cancel", "elsewhere"] as const;
+
+const parseConfirmedAction = (query: URLSearchParams): SessionAction | undefined =>
+  actions.find((action) => action === query.get("said"));
+
+export const handler = page({
+  name: "show-session",
+  for: "anyone-signed-in",
+  prefetch: ({ params: { id = "" } }) => providers.sessions.get().find(id),
+  run: inject(dependencies, showSession),
+});

@@ -1,0 +1,201 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { dynamoOperation } from "../../../../functions/adapters/dynamodb/dynamo-operation.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { deliverWebhooks } from "../../../../functions/api/hooks/call-hooks.ts";
+import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
+import { watchOperation } from "../../../../functions/desk/sweep/watch-operation.ts";
+import { listSessions } from "../../../../functions/votes/session/view/list-sessions.ts";
+import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
+import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
+import { localConfig } from "../../../../infra/local/host/local-config.ts";
+import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
+import { aBallotRequest, aSignedInRequest } from "../../../support/a-request.ts";
+import { anId } from "../../../support/a-session.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
+import { startSessionWorkflow } from "../../votes/session-machine.ts";
+import { agreeTo, voteFixture } from "../../votes/vote-fixture.ts";
+
+let deps: Awaited<ReturnType<typeof voteFixture>>;
+let run: Awaited<ReturnType<typeof startSessionWorkflow>>;
+const closing = "2022-10-16T10:00:00.000Z";
+
+beforeEach(async () => {
+  deps = await voteFixture();
+  await deps.nominate(1, "kon-tum");
+  await deps.nominate(2, "gia-lai");
+  await deps.open(1);
+  run = await startSessionWorkflow(deps, 1);
+});
+afterEach(async () => {
+  await run.close();
+  await deps.close();
+});
+
+const requestAs = async (personId: string) => {
+  const person = (await deps.registry.findPerson(personId))!;
+  const seats = await deps.registry.listSeatsByPerson(personId, "2022-10-10");
+  return aSignedInRequest({ person, seats }, { params: { id: anId("s", 1) } });
+};
+const deskPage = async () => String((await showDesk(deps, await requestAs("desk"))).body);
+const sessionPage = async (id: string) =>
+  String((await showSession(deps, await requestAs(id))).body);
+/** A check as on AWS, where a gap since the last one is an outage. */
+const checkAt = (now: string, probeVotingKeys = deps.probeVotingKeys) => {
+  deps.setNow(now);
+  return watchOperation({ ...deps, probeVotingKeys }, {});
+};
+/** A check on a host that was never down. */
+const quietCheckAt = (now: string) => {
+  deps.setNow(now);
+  return watchOperation(deps, { outages: [] });
+};
+
+describe("downtime", () => {
+  it("does not keep an extended vote without a quorum from being recorded as undecided", async () => {
+    await checkAt("2022-10-15T10:00:00.000Z");
+    await run.advanceTo("2022-10-17T01:00:00.000Z");
+    const to = "2022-10-18T01:00:00.000Z";
+    await quietCheckAt("2022-10-17T01:00:00.000Z");
+    await quietCheckAt(to);
+    await run.advanceTo(to);
+    const events = await deps.nominations.listEvents(anId("n", 1));
+    expect(events.slice(-2).map(({ kind }) => kind)).toEqual(["vote-extended", "undecided"]);
+  });
+
+  it("extends a vote whose closing time passed before any check saw the outage", async () => {
+    await deps.cast("an-gia-lai", agreeTo(1));
+    const earlierLink = deps.ballotToken("an-kon-tum");
+    await checkAt("2022-10-15T10:00:00.000Z");
+    await run.advanceTo("2022-10-17T01:00:00.000Z");
+    const to = "2022-10-18T01:00:00.000Z";
+    expect((await deps.loadSession(1)).extensions).toMatchObject([
+      { by: "system", from: closing, to, lostSeconds: 86_400 },
+    ]);
+    const notice = deps.mails.findLast(({ to }) => to.personId === "an-kon-tum");
+    expect(notice?.text).toContain("gián đoạn 1440 phút");
+    expect(await sessionPage("desk")).toContain("gián đoạn 1440 phút");
+    expect((await deps.nominations.listEvents(anId("n", 1))).at(-1)).toMatchObject({
+      kind: "vote-extended",
+      facts: { from: closing, to },
+    });
+    await deps.ballotRoute(aBallotRequest(earlierLink, { step: "cast", ...agreeTo(2) }));
+    expect((await deps.ballotBoxes.find(anId("s", 1), 1))?.cast).toBe(2);
+
+    expect(await checkAt("2022-10-17T01:00:00.000Z")).toMatchObject({ extendedVotes: 0 });
+    await quietCheckAt(to);
+    await run.advanceTo(to);
+    expect(run.ending()?.status).toBe("SUCCEEDED");
+    let minutes: MinutesDocument | undefined;
+    const drawMinutes = (drawn: MinutesDocument) => {
+      minutes = drawn;
+      return Promise.resolve(new Uint8Array());
+    };
+    await printMinutes({ ...deps, drawMinutes }, await requestAs("desk"));
+    expect(minutes?.opening.join(" ")).toContain("gián đoạn 1440 phút");
+  });
+
+  it("extends a vote once, as soon as the key service is back", async () => {
+    const down = () => Promise.reject(new Error("KMS is down"));
+    await checkAt("2022-10-11T01:00:00.000Z");
+    for (const time of ["01:05", "01:10", "01:15"]) {
+      expect(await checkAt(`2022-10-11T${time}:00.000Z`, down)).toMatchObject({
+        isVotingPossible: false,
+        extendedVotes: 0,
+      });
+    }
+    expect(await checkAt("2022-10-11T01:20:00.000Z")).toMatchObject({ extendedVotes: 1 });
+    expect(await checkAt("2022-10-11T01:25:00.000Z")).toMatchObject({ extendedVotes: 0 });
+    expect((await deps.loadSession(1)).closesAt).toBe("2022-10-17T00:20:00.000Z");
+    await run.resume();
+    expect(deps.mails.at(-1)?.kind).toBe("ballot-extended");
+  });
+
+  it.each([
+    ["in the middle of a vote", "2022-10-12T09:59", closing],
+    ["just before the closing", "2022-10-16T09:58", "2022-10-17T00:01:00.000Z"],
+  ])("of half a minute %s", async (_when, minute, closesAt) => {
+    const outage = { from: `${minute}:00.000Z`, to: `${minute}:30.000Z` };
+    deps.setNow(outage.to);
+    await watchOperation(deps, { outages: [outage] });
+    expect((await deps.loadSession(1)).closesAt).toBe(closesAt);
+  });
+});
+
+describe("a vote that nobody answers", () => {
+  const warning = "hầu như chưa ai bỏ phiếu";
+  const warned = () => deps.mails.filter(({ kind }) => kind === "vote-silent");
+
+  it("is not loaded with its lists before it is time to warn", async () => {
+    const find = vi.spyOn(deps.sessions, "find");
+    await quietCheckAt(deps.clock.now());
+    expect(find).not.toHaveBeenCalled();
+  });
+
+  it("is named to its chair and the desk at half time, and again when it closes", async () => {
+    expect(await quietCheckAt("2022-10-13T01:00:00.000Z")).toMatchObject({ silentVotes: 0 });
+    expect(await deskPage()).not.toContain(warning);
+    for (const hour of ["06", "07"])
+      expect(await quietCheckAt(`2022-10-13T${hour}:00:00.000Z`)).toMatchObject({ silentVotes: 1 });
+    const chair = `an-${(await deps.loadSession(1)).leader?.organisationId.replace("lm-", "")}`;
+    expect(warned().map(({ to }) => to.personId)).toEqual([chair, "desk"]);
+    expect(await deskPage()).toContain(warning);
+    expect(await sessionPage(chair)).toContain(warning);
+    expect(String((await listSessions(deps, await requestAs(chair))).body)).toContain(warning);
+
+    await run.advanceTo(closing);
+    expect(await quietCheckAt(closing)).toMatchObject({ silentVotes: 1 });
+    expect(warned()).toHaveLength(4);
+    for (const page of [await deskPage(), await sessionPage(chair)])
+      expect(page).toContain("không có phiếu nào");
+  });
+
+  it("is at risk, without an alarm, until a quorum has voted", async () => {
+    const atRisk = "Số phiếu đã bỏ chưa đủ";
+    await quietCheckAt("2022-10-14T01:00:00.000Z");
+    for (const voter of ["an-dak-lak", "an-dak-nong", "an-lam-dong"])
+      await deps.cast(voter, agreeTo(1, 2));
+    for (const minute of ["05", "10"])
+      expect(await quietCheckAt(`2022-10-14T01:${minute}:00.000Z`)).toMatchObject({
+        silentVotes: 0,
+      });
+    expect(warned().filter(({ subject }) => subject.includes(atRisk))).toHaveLength(2);
+    for (const page of [await deskPage(), await sessionPage("desk")]) {
+      expect(page).toContain(atRisk);
+      expect(page).not.toContain(warning);
+    }
+    await deps.cast("an-gia-lai", agreeTo(1));
+    await quietCheckAt("2022-10-14T01:15:00.000Z");
+    expect(await deskPage()).not.toContain(atRisk);
+  });
+});
+
+it("holds a table that another stack owns until it is declared live", async () => {
+  await dynamoOperation(dynamoWorkTable(localConfig.tables.work), "other").update((one) => one);
+  expect(await watchOperation(deps, {})).toMatchObject({ sending: "held" });
+  expect(await deskPage()).toContain("bản sao khôi phục");
+  // Reading the webhook's changes would throw.
+  const hooks = { listActive: () => Promise.resolve([{ told: "" }]) };
+  const withoutChanges = stubDeps({ operation: deps.operation, clock: deps.clock, hooks });
+  expect(await deliverWebhooks(withoutChanges)).toEqual({ taken: 0, failing: 0 });
+  expect(await watchOperation(deps, { sending: "live" })).toMatchObject({ sending: "live" });
+  expect(await deskPage()).not.toContain("bản sao khôi phục");
+});
+
+it("holds a work table that was restored under its own name until it is declared live", async () => {
+  await checkAt("2022-10-11T01:00:00.000Z");
+  const backup = await deps.operation.load();
+  expect(await checkAt("2022-10-11T01:05:00.000Z")).toMatchObject({ sending: "live" });
+  await deps.operation.update(() => backup);
+  for (const time of ["01:10", "01:15"])
+    expect(await checkAt(`2022-10-11T${time}:00.000Z`)).toMatchObject({ sending: "held" });
+  await watchOperation(deps, { sending: "live" });
+  expect(await checkAt("2022-10-11T01:20:00.000Z")).toMatchObject({ sending: "live" });
+});
+
+it("measures the age of the oldest unsent email", async () => {
+  const findOldestUnsentTime = () => Promise.resolve("2022-10-09T23:00:00.000Z");
+  const mailRecords = { ...deps.mailRecords, findOldestUnsentTime };
+  expect(await watchOperation({ ...deps, mailRecords }, {})).toMatchObject({
+    oldestUnsentMailSeconds: 7200,
+  });
+});

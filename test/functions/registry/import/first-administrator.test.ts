@@ -1,0 +1,89 @@
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { loadRegistry } from "../../../../functions/registry/import/load-registry.ts";
+import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
+import { sampleRegistry } from "../../../support/sample-registry.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
+
+let deps: Awaited<ReturnType<typeof storedFixture>>;
+const registryWithoutPeople = RegistryFile.parse({ organisations: sampleRegistry.organisations });
+beforeEach(async () => {
+  deps = await storedFixture(registryWithoutPeople);
+});
+afterEach(() => deps.close());
+
+const appoint = (firstAdministrator: string) =>
+  loadRegistry(deps, { ...RegistryFile.parse({}), firstAdministrator });
+const administrators = async () =>
+  (await deps.registry.listHoldersByRole("administrator", deps.clock.now().slice(0, 10))).map(
+    ({ person }) => person.email,
+  );
+const openSignInLink = (method: "GET" | "POST") => {
+  const code = /code=([\w-]{43})\s/.exec(deps.mails[0]?.text ?? "")?.[1] ?? "";
+  const fields = new URLSearchParams({ code });
+  return enterCode(
+    deps,
+    aPageRequest({ method, path: "/sign-in/code", query: fields, form: fields }),
+  );
+};
+
+it("signs the first administrator in through a single-use emailed link, in any browser", async () => {
+  await appoint("first@vca.example");
+  expect(await administrators()).toEqual(["first@vca.example"]);
+  expect(deps.mails.map(({ to }) => to.email)).toEqual(["first@vca.example"]);
+  const page = await openSignInLink("GET");
+  expect([page.status, page.cookies?.map(({ name }) => name)]).toEqual([200, ["browser"]]);
+  const entered = await openSignInLink("POST");
+  expect([entered.status, entered.headers?.["location"]]).toEqual([303, "/registry"]);
+  expect((await openSignInLink("POST")).status).toBe(422);
+});
+
+it("emails the named administrator again, even after the link expires, until the first sign-in", async () => {
+  await appoint("first@vca.example");
+  deps.setNow("2022-10-20T03:00:00.000Z");
+  expect((await openSignInLink("POST")).status).toBe(422);
+  deps.mails.length = 0;
+  await appoint("second@vca.example");
+  expect(deps.mails).toEqual([]);
+  await appoint("first@vca.example");
+  expect(deps.mails.map(({ to }) => to.email)).toEqual(["first@vca.example"]);
+  expect((await openSignInLink("POST")).status).toBe(303);
+  await appoint("first@vca.example");
+  expect(deps.mails).toHaveLength(1);
+  expect(await administrators()).toEqual(["first@vca.example"]);
+});
+
+it("grants nothing when a first administrator is named again, even after the first has left", async () => {
+  await appoint("first@vca.example");
+  await openSignInLink("POST");
+  const log = await deps.seatChanges.listEvents();
+  await appoint("first@vca.example");
+  await appoint("second@vca.example");
+  expect(await deps.seatChanges.listEvents()).toEqual(log);
+  const [seat] = await deps.registry.listSeatsByOrganisation("lien-minh-htx-viet-nam");
+  await deps.importRegistryFile(
+    RegistryFile.parse({ ...registryWithoutPeople, roles: [{ ...seat, until: "2022-10-10" }] }),
+  );
+  deps.setNow("2022-10-12T03:00:00.000Z");
+  await appoint("second@vca.example");
+  expect(await administrators()).toEqual([]);
+  expect(deps.mails).toHaveLength(1);
+});
+
+it("records the first administrator in the seat log, like any seat loaded from a file", async () => {
+  await appoint("first@vca.example");
+  const log = await deps.seatChanges.listEvents();
+  expect(log.at(-1)).toMatchObject({
+    kind: "loaded",
+    facts: { seats: expect.stringContaining("first@vca.example") as string },
+  });
+});
+
+it("reports an email that the SES sandbox refused, and sends it with the next load", async () => {
+  deps.engine.mails = false;
+  expect(await appoint("first@vca.example")).toMatchObject({ firstAdministratorEmail: "not-sent" });
+  deps.engine.mails = true;
+  expect(await appoint("first@vca.example")).toMatchObject({ firstAdministratorEmail: "sent" });
+  expect(deps.mails.map(({ to }) => to.email)).toEqual(["first@vca.example"]);
+});

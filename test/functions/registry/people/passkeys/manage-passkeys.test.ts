@@ -1,0 +1,169 @@
+import { parse } from "node-html-parser";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showSeatLog } from "../../../../../functions/registry/seats/log/show-seat-log.ts";
+import { managePasskeys } from "../../../../../functions/registry/people/passkeys/manage-passkeys.ts";
+import { aSignedInRequest } from "../../../../support/a-request.ts";
+import { anAuthenticator } from "../../../../support/an-authenticator.ts";
+import { signedInAs } from "../../../../support/sample-registry.ts";
+import { storedFixture } from "../../../../support/stored-fixture.ts";
+import { seatChangeDriver } from "../../seat-change-fixture.ts";
+
+let deps: Awaited<ReturnType<typeof storedFixture>>;
+
+const chairman = signedInAs("chu-tich");
+const post = (fields: Record<string, string>, session = "cookie") =>
+  managePasskeys(
+    deps,
+    aSignedInRequest(chairman, {
+      method: "POST",
+      cookies: { session },
+      form: new URLSearchParams(fields),
+    }),
+  );
+/** Returns the WebAuthn challenge of the currently rendered page. */
+const loadChallenge = async () => {
+  const page = await managePasskeys(
+    deps,
+    aSignedInRequest(chairman, { cookies: { session: "cookie" } }),
+  );
+  const made = parse(String(page.body)).querySelector("input[name=made]");
+  return made?.getAttribute("data-challenge") ?? "";
+};
+const passkeyNames = async () =>
+  (await deps.passkeys.listByPerson("chu-tich")).map(({ name }) => name);
+const addPasskey = async (name: string, existing?: ReturnType<typeof anAuthenticator>) => {
+  const phone = anAuthenticator();
+  const challenge = await loadChallenge();
+  const proof = existing ? { proof: existing.authenticate(challenge) } : {};
+  await post({ act: "add", name, made: phone.register(challenge), ...proof });
+  return phone;
+};
+
+beforeEach(async () => {
+  deps = await storedFixture();
+});
+afterEach(() => deps.close());
+
+describe("managing one's own passkeys", () => {
+  it("accepts a first passkey only for this challenge and origin, and confirms by email", async () => {
+    const asked = await loadChallenge();
+    const phone = anAuthenticator();
+    for (const made of [
+      "",
+      "{}",
+      phone.register("another challenge"),
+      phone.register(asked, "https://suy-ton.example"),
+      phone.authenticate(asked),
+      anAuthenticator("https://elsewhere.example").register(asked),
+    ]) {
+      expect((await post({ act: "add", name: "Điện thoại", made })).status).toBe(409);
+    }
+    expect((await post({ act: "add", name: " ", made: phone.register(asked) })).status).toBe(422);
+    const made = phone.register(asked);
+    expect((await post({ act: "add", name: "Điện thoại", made })).status).toBe(303);
+    expect(await passkeyNames()).toEqual(["Điện thoại"]);
+    // A replay fails because the challenge changes with the list of passkeys.
+    expect((await post({ act: "add", name: "Lần hai", made })).status).toBe(409);
+    // An attacker with mailbox access could have added it, so the administrators are notified too.
+    expect(deps.mails.map(({ to, kind }) => [to.personId, kind])).toEqual([
+      ["chu-tich", "passkeys-changed"],
+      ["admin", "passkeys-changed"],
+    ]);
+    expect(deps.mails[0]?.text).toContain("https://suyton.example/passkeys");
+  });
+
+  it("notifies the chairman and the council’s chair when the only administrator adds a first passkey", async () => {
+    const admin = { cookies: { session: "cookie" } };
+    const page = parse(
+      String((await managePasskeys(deps, aSignedInRequest(signedInAs("admin"), admin))).body),
+    );
+    const asked = page.querySelector("input[name=made]")?.getAttribute("data-challenge") ?? "";
+    const form = { act: "add", name: "Điện thoại", made: anAuthenticator().register(asked) };
+    const reply = await managePasskeys(
+      deps,
+      aSignedInRequest(signedInAs("admin"), {
+        ...admin,
+        method: "POST",
+        form: new URLSearchParams(form),
+      }),
+    );
+    expect(reply.status).toBe(303);
+    expect(deps.mails.map(({ to }) => to.personId)).toEqual(["admin", "chu-tich", "council-1"]);
+  });
+
+  it("requires the first passkey to add a second, so mailbox access is not enough", async () => {
+    const first = await addPasskey("Điện thoại");
+    await addPasskey("Của kẻ trộm");
+    await addPasskey("Của kẻ trộm", anAuthenticator());
+    expect(await passkeyNames()).toEqual(["Điện thoại"]);
+    await addPasskey("Máy tính", first);
+    expect(await passkeyNames()).toHaveLength(2);
+  });
+
+  it("requires another passkey to remove one", async () => {
+    const first = await addPasskey("Điện thoại");
+    const removal = { act: "remove", id: first.id };
+    expect(
+      (await post({ ...removal, proof: first.authenticate(await loadChallenge()) })).status,
+    ).toBe(409);
+    const second = await addPasskey("Máy tính", first);
+    expect(
+      (await post({ ...removal, proof: first.authenticate(await loadChallenge()) })).status,
+    ).toBe(409);
+    expect((await post(removal)).status).toBe(409);
+    expect(await passkeyNames()).toHaveLength(2);
+    expect(
+      (await post({ ...removal, proof: second.authenticate(await loadChallenge()) })).status,
+    ).toBe(303);
+    expect(await passkeyNames()).toEqual(["Máy tính"]);
+  });
+
+  it("removes all lost passkeys with a second person's approval", async () => {
+    await addPasskey("Điện thoại");
+    const { answer, approversAsked, openProposal } = seatChangeDriver(deps);
+    expect((await post({ act: "ask", reason: "Mất điện thoại." })).status).toBe(303);
+    expect(approversAsked()).toEqual(["admin"]);
+    expect(await passkeyNames()).toHaveLength(1);
+    expect(String((await openProposal("admin")).body)).toContain("Gỡ khóa truy cập bị mất");
+    deps.setNow("2022-10-11T03:00:00.000Z");
+    await answer("admin", "agreed");
+    expect(await passkeyNames()).toEqual([]);
+    expect((await deps.seatChanges.listEvents()).at(-1)?.kind).toBe("passkeys-removed");
+    const log = String((await showSeatLog(deps, aSignedInRequest(signedInAs("admin")))).body);
+    expect(log).toContain("Xin gỡ khóa truy cập bị mất");
+    expect(log).not.toMatch(/Đề nghị thay người|→/u);
+    // Replaying the approval later does not remove the new passkey.
+    deps.setNow("2022-10-12T03:00:00.000Z");
+    await addPasskey("Điện thoại mới");
+    await answer("admin", "agreed");
+    expect(await passkeyNames()).toEqual(["Điện thoại mới"]);
+  });
+
+  it("keeps the passkeys when the approver refuses, and the email refers to passkeys, not the role", async () => {
+    await addPasskey("Điện thoại");
+    await post({ act: "ask", reason: "Mất điện thoại." });
+    await seatChangeDriver(deps).answer("admin", "refused");
+    expect(await passkeyNames()).toHaveLength(1);
+    const refusalMail = deps.mails.findLast(({ kind }) => kind === "seat-refused")!;
+    expect(refusalMail.to.personId).toBe("chu-tich");
+    expect(refusalMail.subject).toContain("gỡ khóa truy cập");
+    expect(refusalMail.text).not.toContain("thay người");
+  });
+});
+
+describe("an approval by a person who has a passkey", () => {
+  it("requires a passkey assertion for the proposal that was shown", async () => {
+    const phone = await addPasskey("Điện thoại");
+    const seats = seatChangeDriver(deps);
+    const next = { from: "chu-tich", name: "Ai", email: "ai@elsewhere.example", signsAs: "own" };
+    await seats.propose(signedInAs("admin"), "chairman", next);
+    const page = parse(String((await seats.openProposal("chu-tich")).body));
+    const asked = page.querySelector("input[name=proof]")?.getAttribute("data-challenge") ?? "";
+    expect((await seats.answer("chu-tich", "agreed")).status).toBe(409);
+    const other = { proof: phone.authenticate("another proposal") };
+    expect((await seats.answer("chu-tich", "agreed", other)).status).toBe(409);
+    expect(await seats.holders("chairman")).toEqual(["chu-tich"]);
+    await seats.answer("chu-tich", "agreed", { proof: phone.authenticate(asked) });
+    expect(await seats.holders("chairman")).not.toEqual(["chu-tich"]);
+  });
+});

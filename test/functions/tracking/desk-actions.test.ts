@@ -1,0 +1,310 @@
+import { parse } from "node-html-parser";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { showDesk } from "../../../functions/desk/board/show-desk.ts";
+import { reassignStage } from "../../../functions/desk/actions/reassign-stage.ts";
+import { remindHolder } from "../../../functions/desk/actions/remind-holder.ts";
+import { recordBounce } from "../../../functions/desk/sweep/record-bounce.ts";
+import { showNomination } from "../../../functions/tracking/show-nomination.ts";
+import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
+import { aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
+import { anId } from "../../support/a-session.ts";
+import { deskFixture } from "../../support/desk-fixture.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
+import { nominationFormId } from "../../../functions/nominations/stages/desk-actions.rules.ts";
+
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+let number = 0;
+
+const desk = signedInAs("desk");
+const showBoard = (query = "") =>
+  showDesk(
+    deps,
+    aSignedInRequest(desk, { path: `/desk?${query}`, query: new URLSearchParams(query) }),
+  );
+const postOptions = (fields: Record<string, string>) => ({
+  method: "POST" as const,
+  params: { id: anId("n", number) },
+  form: new URLSearchParams(fields),
+});
+const remind = (fields: Record<string, string>, viewer = desk) =>
+  remindHolder(deps, aSignedInRequest(viewer, postOptions(fields)));
+const reassign = (fields: Record<string, string>, viewer = desk) =>
+  reassignStage(deps, aSignedInRequest(viewer, postOptions(fields)));
+const findLink = (address: string) => deps.links.find(address.split("/")[0] ?? "");
+const reminders = () =>
+  deps.mails.filter(({ kind, about }) => kind === "reminder" && about.includes(anId("n", number)));
+const currentFormId = async () => nominationFormId(await deps.nomination(number));
+const redirectTarget = (reply: { headers?: Readonly<Record<string, string>> }) =>
+  reply.headers?.["location"];
+
+beforeEach(async () => {
+  number += 1;
+  deps = await deskFixture();
+  deps.setNow("2022-10-10T03:00:00.000Z");
+  await deps.nominate(number);
+});
+afterEach(() => deps.close());
+
+it("reads and lists a nomination's emails only for the desk", async () => {
+  await remind({ form: await currentFormId() });
+  const listBySubject = vi.fn(deps.mailRecords.listBySubject);
+  const show = async (viewer: typeof desk) => {
+    const request = aSignedInRequest(viewer, { params: { id: anId("n", number) } });
+    const watched = { ...deps, mailRecords: { ...deps.mailRecords, listBySubject } };
+    return String((await showNomination(watched, request)).body);
+  };
+  expect(await show(signedInAs("hoa"))).not.toContain("Gửi thư cho");
+  expect(listBySubject).not.toHaveBeenCalled();
+  expect(await show(desk)).toContain("Gửi thư cho");
+});
+
+describe("reminding from the desk", () => {
+  it("emails a new link and records a reminder event", async () => {
+    const old = deps.tokens("lan", number).at(-1) ?? "";
+    const form = await currentFormId();
+    expect(redirectTarget(await remind({ form, to: "/desk?stage=appraisal" }))).toBe(
+      "/desk?stage=appraisal&said=reminded",
+    );
+    const fresh = deps.tokens("lan", number).at(-1) ?? "";
+    expect(fresh).not.toBe(old);
+    expect((await reviewDossier(deps, aReviewRequest(fresh))).status).toBe(200);
+    expect(await deps.kinds(number)).toEqual(["stage-opened", "reminded"]);
+  });
+
+  it("marks the subject as a reminder", async () => {
+    await remind({ form: await currentFormId() });
+    const [first, ...others] = reminders();
+    expect(first?.subject).toMatch(/^Nhắc, hạn 17\/10\/2022: HTX Pô Kô/);
+    expect(others).toEqual([]);
+  });
+
+  it("sends one reminder when submitted twice concurrently", async () => {
+    const form = await currentFormId();
+    const replies = await Promise.all([remind({ form }), remind({ form })]);
+    expect(replies.map(redirectTarget).toSorted()).toEqual([
+      "/desk?said=changed",
+      "/desk?said=reminded",
+    ]);
+    expect(reminders()).toHaveLength(1);
+    const last = deps.tokens("lan", number).at(-1)!;
+    expect((await findLink(last))?.void).toBeUndefined();
+  });
+
+  it("reminds a person at most once a day across nominations, and shows who was reminded and when", async () => {
+    const old = await currentFormId();
+    await remind({ form: old });
+    deps.setNow("2022-10-10T03:20:00.000Z");
+    const again = redirectTarget(
+      await remind({ form: await currentFormId(), to: "/desk?stage=appraisal" }),
+    );
+    const nominationPath = `/nominations/${anId("n", number)}`;
+    const stale = redirectTarget(await remind({ form: old, to: nominationPath }));
+    const notice = /Hôm nay đã nhắc rồi.*Y Lan: đã có thư nhắc lúc 10:00, thứ Hai, 10\/10\/2022/s;
+    expect(parse(String((await showBoard(again?.split("?")[1])).body)).textContent).toMatch(notice);
+    const query = new URLSearchParams(stale?.split("?")[1]);
+    const params = { id: anId("n", number) };
+    const page = await showNomination(deps, aSignedInRequest(desk, { params, query }));
+    expect(parse(String(page.body)).textContent).toMatch(notice);
+    number += 1;
+    await deps.nominate(number);
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toContain("said=before");
+    expect(await deps.kinds(number)).toEqual(["stage-opened"]);
+    const toLan = () =>
+      deps.mails.filter(({ kind, to }) => kind === "reminder" && to.personId === "lan");
+    const count = toLan().length;
+    deps.setNow("2022-10-11T03:00:00.000Z");
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
+      "/desk?said=reminded",
+    );
+    expect(toLan()).toHaveLength(count + 1);
+  });
+
+  it("does not disclose the recipient of another kind of email", async () => {
+    const [receipt] = deps.mails.filter(({ kind }) => kind !== "reminder");
+    const page = await showBoard(`said=before&mail=${receipt!.id}`);
+    expect(String(page.body)).not.toContain("đã có thư nhắc");
+  });
+
+  it("reminds again after a bounce", async () => {
+    await remind({ form: await currentFormId() });
+    await recordBounce(deps, { mailId: reminders()[0]!.id });
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
+      "/desk?said=reminded",
+    );
+    expect(reminders()).toHaveLength(2);
+  });
+
+  it("sends no reminder for an answered stage", async () => {
+    const token = deps.tokens("lan", number).at(-1) ?? "";
+    await reviewDossier(deps, aReviewRequest(token, { answer: "approve" }));
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
+      "/desk?said=changed",
+    );
+    expect(reminders()).toEqual([]);
+  });
+
+  it("redirects only to the desk or to the nomination", async () => {
+    const form = await currentFormId();
+    expect(redirectTarget(await remind({ form, to: "//evil.example/desk" }))).toBe(
+      "/desk?said=reminded",
+    );
+    const page = `/nominations/${anId("n", number)}`;
+    expect(redirectTarget(await remind({ form, to: `${page}/withdraw` }))).toMatch(
+      /^\/desk\?said=before/,
+    );
+    expect(redirectTarget(await remind({ form, to: page }))).toMatch(
+      new RegExp(`^${page}\\?said=before`),
+    );
+  });
+
+  it("accepts the form on the nomination's own page", async () => {
+    const page = await showNomination(
+      { ...deps, mailRecords: deps.mailRecords },
+      aSignedInRequest(desk, { params: { id: anId("n", number) } }),
+    );
+    const form = parse(String(page.body)).querySelector("form[action$=remind]");
+    const fields = form?.querySelectorAll("input").map((input) => {
+      return [input.getAttribute("name") ?? "", input.getAttribute("value") ?? ""] as const;
+    });
+    const reply = await remind(Object.fromEntries(fields ?? []));
+    expect(redirectTarget(reply)).toBe(`/nominations/${anId("n", number)}?said=reminded`);
+    expect(reminders()).toHaveLength(1);
+  });
+});
+
+describe("reassigning a review to another seat", () => {
+  const to = "reviewer@lm-gia-lai";
+  const reason = "Người phụ trách đi công tác.";
+
+  it("moves the review, voids the old link and notifies the new holder", async () => {
+    const old = deps.tokens("lan", number).at(-1) ?? "";
+    expect(redirectTarget(await reassign({ form: await currentFormId(), to, reason }))).toBe(
+      "/desk?said=reassigned",
+    );
+    const holder = { role: "reviewer", organisationId: "lm-gia-lai" };
+    expect(await deps.nomination(number)).toMatchObject({ holder });
+    expect(await deps.stage(number)).toMatchObject({ holder });
+    const staleReply = await reviewDossier(deps, aReviewRequest(old, { answer: "approve" }));
+    expect(staleReply.status).toBe(410);
+    const [fresh = ""] = deps.tokens("binh", number);
+    const reply = await reviewDossier(deps, aReviewRequest(fresh, { answer: "approve" }));
+    expect(reply.status).toBe(303);
+    expect((await deps.stage(number)).answeredBy).toMatchObject({ personId: "binh" });
+    const events = await deps.nominations.listEvents(anId("n", number));
+    expect(events.find(({ kind }) => kind === "reassigned")?.facts).toMatchObject({
+      from: "lm-kon-tum",
+      organisation: "lm-gia-lai",
+      reason,
+    });
+  });
+
+  it("applies only once per rendered form", async () => {
+    const form = await currentFormId();
+    await reassign({ form, to, reason });
+    expect(redirectTarget(await reassign({ form, to, reason }))).toBe("/desk?said=changed");
+    const other = await reassign({ form, to: "elsewhere", reason });
+    expect([other.status, String(other.body)]).toEqual([409, expect.stringContaining(reason)]);
+    expect(deps.tokens("binh", number)).toHaveLength(1);
+  });
+
+  it.each([
+    ["no seat", { to: "", reason }],
+    ["a seat that was not offered", { to: "officer@htx-po-ko", reason }],
+    ["the seat that has it", { to: "reviewer@lm-kon-tum", reason }],
+    ["no reason", { to, reason: "  " }],
+  ])("changes nothing for %s, and preserves the form input", async (_what, fields) => {
+    const before = await deps.nomination(number);
+    const reply = await reassign({ form: await currentFormId(), ...fields });
+    expect(reply.status).toBe(422);
+    expect(String(reply.body)).toContain(fields.reason.trim());
+    expect(await deps.nomination(number)).toEqual(before);
+  });
+});
+
+describe("a bounced email", () => {
+  it("is recorded once on the nomination, and shows the desk who was not reached", async () => {
+    await remind({ form: await currentFormId() });
+    const [mail] = reminders();
+    const bounce = () => recordBounce(deps, { mailId: mail!.id });
+    expect(await bounce()).toEqual({ noted: 1 });
+    expect(await bounce()).toEqual({ noted: 0 });
+    expect(await deps.kinds(number)).toEqual(["stage-opened", "reminded", "mail-bounced"]);
+    const page = parse(String((await showBoard()).body));
+    const row = page
+      .querySelectorAll(".stalls > li")
+      .find((one) => one.toString().includes(anId("n", number)))!;
+    expect(row.textContent).toContain("Thư gửi Y Lan bị trả lại");
+  });
+
+  it("is ignored when its id is unknown", async () => {
+    expect(await recordBounce(deps, { mailId: "unknown" })).toEqual({ noted: 0 });
+  });
+});
+
+describe("the desk’s list", () => {
+  let listFixture: Awaited<ReturnType<typeof deskFixture>>;
+  const list = async (query = "", now = "2022-10-18T03:00:00.000Z") => {
+    listFixture.setNow(now);
+    const reply = await showDesk(
+      listFixture,
+      aSignedInRequest(desk, { path: "/desk", query: new URLSearchParams(query) }),
+    );
+    return parse(String(reply.body));
+  };
+  const nomineeNames = (page: ReturnType<typeof parse>) =>
+    page
+      .querySelectorAll(".stalls a[href^=/nominations/], tbody th a")
+      .map(({ textContent }) => textContent);
+
+  beforeAll(async () => {
+    listFixture = await deskFixture();
+    const nominee = (name: string) => ({
+      nominee: { kind: "collective" as const, name, organisationId: "htx-po-ko" },
+    });
+    listFixture.setNow("2022-10-10T03:00:00.000Z");
+    await listFixture.nominate(1, { ...nominee("HTX Thẩm định"), current: 1, province: "Đắk Lắk" });
+    await listFixture.nominate(2, nominee("HTX Quá hạn"));
+    listFixture.setNow("2022-10-14T03:00:00.000Z");
+    await listFixture.nominate(3, nominee(`HTX <img src=x onerror=alert(1)> & "mới"`));
+  });
+  afterAll(() => listFixture.close());
+
+  it("lists overdue nominations first, with holder and dates", async () => {
+    const page = await list();
+    expect(nomineeNames(page)).toEqual([
+      "HTX Quá hạn",
+      `HTX <img src=x onerror=alert(1)> & "mới"`,
+      "HTX Thẩm định",
+    ]);
+    const [first] = page.querySelectorAll(".stalls > li");
+    for (const expected of ["Liên minh HTX tỉnh Kon Tum", "Y Lan", "17/10/2022", "Quá hạn"]) {
+      expect(first?.textContent).toContain(expected);
+    }
+    expect(page.querySelectorAll("main h2").map(({ textContent }) => textContent)).toEqual([
+      "1 hồ sơ đang vướng",
+      "2 hồ sơ không vướng",
+    ]);
+    expect(page.toString()).not.toContain("<img");
+  });
+
+  it.each([
+    ["overdue=yes", ["HTX Quá hạn"]],
+    ["province=dak+lak", ["HTX Thẩm định"]],
+    ["stage=appraisal", ["HTX Thẩm định"]],
+    ["season=nam-2021", []],
+    [
+      "stage=' or 1=1",
+      ["HTX Quá hạn", `HTX <img src=x onerror=alert(1)> & "mới"`, "HTX Thẩm định"],
+    ],
+  ])("is filtered by %s", async (query, names) => {
+    expect(nomineeNames(await list(query))).toEqual(names);
+  });
+
+  it("offers remind and reassign actions labelled with the nominee, with a CSRF token in the form", async () => {
+    const row = (await list()).querySelector(".stalls > li");
+    const form = row?.querySelector("form[action$=/remind]");
+    expect(form?.querySelector("button")?.textContent).toContain("Nhắc lại – HTX Quá hạn");
+    expect(form?.querySelector("[name=nonce]")?.getAttribute("value")).toBe("n0nce");
+    expect(row?.querySelector("a[href$=/reassign]")?.textContent).toContain("HTX Quá hạn");
+  });
+});

@@ -1,0 +1,134 @@
+import { describe, expect, it } from "vitest";
+import { requiredFlagSlots } from "../../support/a-nomination.ts";
+import { freezeAsDesk } from "../../support/freezing.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
+import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";
+
+const hostile = `<script>alert(1)</script>"'=HYPERLINK("x")`;
+
+describe("the page of a nomination", () => {
+  it("starts with a draft's tasks, each with its status", async () => {
+    const { ask, fill } = await officerRoutes();
+    await fill(id, "minutes");
+    const page = await ask("show");
+    expect(page.tasks.slice(0, 4)).toEqual([
+      "Nội dung đề nghịTên, thành tích, khen thưởng đã nhậnCòn thiếu",
+      "Tờ trìnhHệ thống soạn sẵn, chỉ cần xác nhậnCòn thiếu",
+      "Báo cáo thành tíchHệ thống soạn sẵn, chỉ cần xác nhậnCòn thiếu",
+      "Biên bản bình xét của đơn vịminutes.pdfĐã đủ",
+    ]);
+    expect(page.text).toContain("chưa gửi cho ai");
+  });
+
+  it("links to the first unanswered report question, until the unit uploads its own documents", async () => {
+    const { ask, fill } = await officerRoutes({
+      achievements: "Hợp tác xã trồng cà phê.",
+      report: { year: 2022, texts: { about: "Hợp tác xã trồng cà phê." }, figures: {} },
+    });
+    const open = await ask("show");
+    expect(open.tasks[0]).toMatch(/^Nội dung đề nghịChưa trả lời: .+Còn thiếu$/);
+    const missing = open.tasks.filter((task) => task.endsWith("Còn thiếu"));
+    expect(open.tasks.at(-1)).toContain(`Còn thiếu ${missing.length} mục`);
+    const continueLink = open.links.find(({ text }) => text === "Làm tiếp")?.href ?? "";
+    expect(continueLink).toBe(open.links.find(({ text }) => text === "Nội dung đề nghị")?.href);
+    const [, part, field] = /details\?(part=\w+)#([\w-]+)$/.exec(continueLink) ?? [];
+    const form = await ask("details", { query: part ?? "" });
+    expect(form.html).toMatch(new RegExp(`<(input|textarea)[^>]* id="${field}"`));
+    await fill(id, ...requiredFlagSlots);
+    const own = await ask("show");
+    expect(own.tasks[0]).toContain("Đã đủ");
+    expect(own.links.map(({ href }) => href)).toContain(`/nominations/${id}/submit`);
+  });
+
+  it("shows each return reason next to its document", async () => {
+    const { ask } = await officerRoutes({
+      state: "returned",
+      since: "2022-10-05T02:00:00.000Z",
+      dossierVersion: 1,
+      visit: 2,
+      route: [{ name: "province-review", secondsToAnswer: 1 }],
+      due: "2022-10-10T16:59:59.999Z",
+      holder: { role: "officer", organisationId: "htx-po-ko" },
+      returnReasons: [{ slot: "minutes", reason: `Thiếu chữ ký ${hostile}` }],
+    });
+    const page = await ask("show");
+    expect(page.tasks.find((task) => task.startsWith("Biên bản"))).toContain("Thiếu chữ ký");
+    expect(page.tasks.find((task) => task.startsWith("Biên bản"))).toContain("Cần sửa");
+    expect(page.html).not.toContain("<script>alert");
+    expect(page.headings.join()).toContain("trả lại để bổ sung. Cần sửa 1 chỗ");
+    const continueLink = page.links.find(({ text }) => text === "Làm tiếp");
+    expect(continueLink?.href).toBe(`/nominations/${id}/files#minutes`);
+  });
+
+  it("calls the deadline of a complete, unsubmitted dossier missed once it has passed", async () => {
+    const { ask, fill, setNow } = await officerRoutes({ achievements: "Tăng 20 %" });
+    await fill(id, ...requiredFlagSlots);
+    expect((await ask("show")).text).toContain("Hồ sơ đã đủ, có thể nộp");
+    setNow("2023-01-16T02:00:00.000Z");
+    const { text, links } = await ask("show");
+    expect(text).toContain("Đã lỡ hạn nộp");
+    expect(text).not.toContain("có thể nộp");
+    expect(links.map(({ href }) => href)).not.toContain(`/nominations/${id}/submit`);
+  });
+
+  it("offers the desk no action before the stage has opened, and tells the reviewer how to answer", async () => {
+    const { ask, fill } = await officerRoutes({ achievements: "Tăng 20 %" });
+    await fill(id, ...requiredFlagSlots);
+    await ask("submit", { form: { seen: (await ask("submit")).hidden("seen") } });
+    const desk = await ask("show", { by: signedInAs("desk") });
+    expect(desk.buttons).toEqual([]);
+    expect(desk.links.map(({ href }) => href)).not.toContain(`/desk/nominations/${id}/reassign`);
+    const reviewer = await ask("show", { by: signedInAs("lan") });
+    expect([reviewer.buttons, reviewer.tasks]).toEqual([[], []]);
+    expect(reviewer.text).toContain("mở đường dẫn trong thư");
+    expect(reviewer.links.map(({ href }) => href)).not.toContain(`/nominations/${id}/withdraw`);
+  });
+
+  it("shows the freeze to all readers, and its reason only to the desk", async () => {
+    const note = `Người tố cáo: bà H. ${hostile}`;
+    const deps = await officerRoutes({
+      state: "in-stage",
+      since: "2022-10-05T02:00:00.000Z",
+      dossierVersion: 1,
+      visit: 1,
+      route: [{ name: "province-review", secondsToAnswer: 1 }],
+      holder: { role: "reviewer", organisationId: "lm-kon-tum" },
+      due: "2022-10-31T16:59:59.999Z",
+    });
+    await freezeAsDesk(deps, id, note);
+    const { ask } = deps;
+    const [owner, reviewer, desk] = [
+      await ask("show"),
+      await ask("show", { by: signedInAs("lan") }),
+      await ask("show", { by: signedInAs("desk") }),
+    ];
+    for (const { statuses, html, text } of [owner, reviewer, desk]) {
+      expect(statuses.join()).toContain("Hồ sơ đang tạm dừng xét");
+      expect(text).toContain("Tạm dừng xét");
+      expect(text).not.toContain("31/10/2022");
+      expect(html).not.toContain("<script>alert");
+    }
+    expect(owner.text).toContain("đây không phải là kết luận");
+    expect(owner.links.map(({ href }) => href)).toContain(`/nominations/${id}/withdraw`);
+    for (const { text } of [owner, reviewer]) {
+      expect(text).not.toMatch(/bà H\.|khiếu nại|Đơn đề ngày/);
+    }
+    // Once in the freeze details and once in the timeline.
+    expect(desk.text.split("Người tố cáo: bà H.")).toHaveLength(3);
+    expect(desk.text).toContain("Đơn thư khiếu nại, tố cáo");
+    expect(desk.links.map(({ href }) => href)).toContain(`/desk/nominations/${id}/freeze`);
+    expect(desk.buttons).toEqual([]);
+  });
+
+  it("shows how the nomination ended and links to the decision", async () => {
+    const { ask } = await officerRoutes({
+      state: "closed",
+      ending: "decided",
+      decisionNumber: "178/QĐ-LMHTXVN",
+    });
+    const page = await ask("show");
+    expect(page.statuses.join()).toContain("Đã có quyết định");
+    expect(page.links.map(({ href }) => href)).toContain("/verify/178/2022");
+    expect((await ask("withdraw")).status).toBe(409);
+  });
+});

@@ -1,0 +1,181 @@
+import { parse } from "node-html-parser";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showDesk } from "../../../functions/desk/board/show-desk.ts";
+import { reassignStage } from "../../../functions/desk/actions/reassign-stage.ts";
+import { remindHolder } from "../../../functions/desk/actions/remind-holder.ts";
+import { showNomination } from "../../../functions/tracking/show-nomination.ts";
+import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { aSignedInRequest } from "../../support/a-request.ts";
+import { anId } from "../../support/a-session.ts";
+import { deskFixture } from "../../support/desk-fixture.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
+import { nominationFormId } from "../../../functions/nominations/stages/desk-actions.rules.ts";
+
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+const desk = signedInAs("desk");
+const params = { id: anId("n", 1) };
+
+beforeEach(async () => {
+  deps = await deskFixture();
+  deps.setNow("2022-10-10T03:00:00.000Z");
+});
+afterEach(() => deps.close());
+
+const openPage = async (viewer = desk) =>
+  parse(String((await showNomination(deps, aSignedInRequest(viewer, { params }))).body));
+
+const readTrace = async (viewer = desk) => {
+  const trace = (await openPage(viewer)).querySelector(".trace")!;
+  const rows = trace
+    .querySelectorAll("dl > div")
+    .map((row) => ["dt", "dd"].map((tag) => row.querySelector(tag)!.textContent.trim()));
+  return {
+    why: trace.querySelector("h2")!.textContent,
+    rows: Object.fromEntries(rows) as Record<string, string>,
+    buttons: trace.querySelectorAll(".button").map(({ textContent }) => textContent),
+    html: trace.toString(),
+  };
+};
+
+const readStalls = async () =>
+  parse(String((await showDesk(deps, aSignedInRequest(desk, { path: "/desk" }))).body))
+    .querySelectorAll(".stalls > li")
+    .map((row) => row.structuredText);
+
+const post = async (fields: Record<string, string> = {}) => {
+  const form = new URLSearchParams({ form: nominationFormId(await deps.nomination(1)), ...fields });
+  return aSignedInRequest(desk, { method: "POST", params, form });
+};
+
+const change = async (fields: Partial<Nomination>) => {
+  const before = await deps.nomination(1);
+  await deps.nominations.save({ before, after: { ...before, ...fields }, events: [] });
+};
+
+describe("a review", () => {
+  beforeEach(() => deps.nominate(1));
+
+  it("shows the desk where it is, with whom, since and until when, and the button", async () => {
+    const { email } = (await deps.registry.findPerson("lan"))!;
+    const trace = await readTrace();
+    expect(trace).toMatchObject({
+      why: "Chờ ý kiến thẩm định",
+      rows: {
+        Bước: "Liên minh HTX tỉnh thẩm định",
+        "Đang ở": `Liên minh HTX tỉnh Kon TumY Lan ${email}`,
+        Từ: "thứ Hai, 10/10/2022",
+        Hạn: "thứ Hai, 17/10/2022 – còn 5 ngày làm việc",
+      },
+      buttons: ["Nhắc lại"],
+    });
+    expect(trace.html).toContain(`href="mailto:${email}"`);
+  });
+
+  it("shows the nominator the holder's name, without an address or a button", async () => {
+    const trace = await readTrace(signedInAs("hoa"));
+    expect([trace.rows["Đang ở"], trace.buttons]).toEqual(["Liên minh HTX tỉnh Kon TumY Lan", []]);
+  });
+
+  it("is stalled the moment its deadline passes, on its page and on the board", async () => {
+    deps.setNow("2022-10-17T16:59:00.000Z");
+    expect(await readStalls()).toEqual([]);
+    deps.setNow("2022-10-17T17:00:01.000Z");
+    expect((await readTrace()).why).toBe("Quá hạn trả lời");
+    expect(await readStalls()).toEqual([expect.stringContaining("Quá hạn trả lời")]);
+    expect(await deps.stalls.listAll()).toEqual([]);
+  });
+
+  it("keeps its one deadline however often the workflow times out", async () => {
+    for (const day of ["18", "19", "20"]) {
+      deps.setNow(`2022-10-${day}T03:00:00.000Z`);
+      await escalateStage(deps, { nominationId: params.id, visit: 1 });
+    }
+    const { rows } = await readTrace();
+    expect(rows["Hạn"]).toBe("thứ Hai, 17/10/2022 – quá hạn 3 ngày làm việc");
+    expect(rows["Nếu vẫn chưa xong"]).toBe("Ban Tổ chức cán bộ được giao xử lý thay từ 24/10/2022");
+    expect(rows).not.toHaveProperty("Hạn ban đầu");
+  });
+
+  it("shows the original deadline and why it moved", async () => {
+    deps.setNow("2022-10-19T03:00:00.000Z");
+    await reassignStage(deps, await post({ to: "reviewer@lm-gia-lai", reason: "Đi công tác." }));
+    const { rows } = await readTrace();
+    expect(rows["Hạn ban đầu"]).toBe(
+      "17/10/2022\nDời đến 26/10/2022 (chuyển nơi khác, 19/10/2022)",
+    );
+    expect(rows["Hạn"]).toContain("26/10/2022");
+  });
+
+  it("shares one row of the board with those stalled for the same reason and holder", async () => {
+    await deps.nominate(2, { nominee: { ...(await deps.nomination(1)).nominee, name: "HTX Hai" } });
+    deps.setNow("2022-10-18T03:00:00.000Z");
+    expect(await readStalls()).toEqual([expect.stringMatching(/HTX Pô Kô.*HTX Hai.*cả nhóm/s)]);
+  });
+
+  it("reports that nobody was reminded when nobody holds the role", async () => {
+    const holder = { role: "reviewer", organisationId: "htx-po-ko" } as const;
+    const before = await deps.nomination(1);
+    const stage = { ...(await deps.stage(1)), holder };
+    await deps.nominations.save({ before, after: { ...before, holder }, events: [], stage });
+    const trace = await readTrace();
+    expect(trace.why).toBe("Nơi đang giữ chưa có ai phụ trách");
+    expect(trace.buttons).toEqual(["Chuyển nơi khác thẩm định"]);
+    const sent = deps.mails.length;
+    expect((await remindHolder(deps, await post())).headers).toEqual({
+      location: "/desk?said=unheld",
+    });
+    expect([deps.mails.length, await deps.kinds(1)]).toEqual([sent, ["stage-opened"]]);
+  });
+
+  it("shows the track unfolded, with the holder and deadline at the current stage", async () => {
+    const page = await openPage(signedInAs("hoa"));
+    expect(page.querySelectorAll("details .track")).toEqual([]);
+    expect(page.querySelectorAll(".track > li").map((step) => step.textContent.trim())).toEqual([
+      expect.stringMatching(/^Chuẩn bị hồ sơ Đã xong/),
+      expect.stringMatching(/Tỉnh thẩm định .* Y Lan Hạn thứ Hai, 17\/10\/2022/),
+      "3Ban Tổ chức cán bộ Chưa tới",
+      "4Chủ tịch ký Chưa tới",
+    ]);
+  });
+});
+
+describe("a council vote that has not been opened", () => {
+  beforeEach(async () => {
+    await deps.nominate(1, { route: [{ name: "council-vote", secondsToAnswer: 1 }] });
+    await change({ published: undefined });
+  });
+
+  it("offers to open it", async () => {
+    expect(await readTrace()).toMatchObject({
+      why: "Chờ mở phiên bỏ phiếu",
+      buttons: ["Mở phiên bỏ phiếu"],
+    });
+  });
+
+  it("does not while the public may still object", async () => {
+    await change({ published: { from: deps.clock.now(), until: "2022-12-24T16:59:59.999Z" } });
+    deps.setNow("2022-12-20T03:00:00.000Z");
+    const { why, buttons } = await readTrace();
+    expect([why, buttons, await readStalls()]).toEqual([
+      expect.stringMatching(/^Đang công khai lấy ý kiến đến .*24\/12\/2022/),
+      [],
+      [],
+    ]);
+  });
+
+  it("does not once its campaign has ended, and says so", async () => {
+    const { findSeasonCampaign } = deps.registry;
+    const ended: typeof findSeasonCampaign = async (season) => ({
+      ...(await findSeasonCampaign(season))!,
+      until: "2022-11-30",
+    });
+    deps = { ...deps, registry: { ...deps.registry, findSeasonCampaign: ended } };
+    deps.setNow("2022-12-20T03:00:00.000Z");
+    const why = "Chưa mở được phiên: phong trào thi đua của đợt này không còn hiệu lực";
+    expect(await readTrace()).toMatchObject({ why, buttons: ["Mở danh bạ"] });
+    const [row] = await readStalls();
+    expect(row).toContain(why);
+    expect(row).not.toContain("Mở phiên bỏ phiếu");
+  });
+});
