@@ -58,7 +58,22 @@ it.each([
   [to, 451, "MessageRejected"],
   [to, 530, "ServiceUnavailable"],
   [from, 550, "ServiceUnavailable"],
-])("leaves an email to the outbox when %s gets %i", async (address, status, name) => {
+  [from, "550 5.4.5 Daily user sending limit exceeded", "ServiceUnavailable"],
+  [to, "550 5.4.5 Daily user sending limit exceeded", "ServiceUnavailable"],
+  ["DATA", "550 5.4.5 Daily user sending limit exceeded", "ServiceUnavailable"],
+  [to, "452 4.2.2 Mailbox full", "MessageRejected"],
+  [to, "554 5.7.1 Relay access denied", "MessageRejected"],
+  [to, "550 5.1.8 Access denied, bad outbound sender", "MessageRejected"],
+  [to, "550 5.1.0 Sender address rejected: User unknown", "MessageRejected"],
+  [to, "550 Domain has exceeded the max emails per hour", "MessageRejected"],
+  [to, "550 Sender verify failed", "MessageRejected"],
+  [to, "550 Relay not permitted", "MessageRejected"],
+  [to, "554 Transaction failed", "MessageRejected"],
+  ["DATA", "554 5.2.2 Mailbox full", "MessageRejected"],
+  ["DATA", "550 5.7.1 Message refused as spam", "MessageRejected"],
+  ["DATA", "552 5.3.4 Message too big", "MessageRejected"],
+  ["DATA", 550, "MessageRejected"],
+])("leaves an email to the outbox when %s gets %s", async (address, status, name) => {
   const { inbox, send, enqueue, printed } = await setUp();
   inbox.refusals.set(address, status);
   await expect(send()).rejects.toMatchObject({ name });
@@ -68,9 +83,18 @@ it.each([
   expect(printed.mock.calls.join(" ")).not.toContain("@");
 });
 
-it("reports a permanently refused recipient as a bounce", async () => {
+it.each([
+  [to, 550],
+  [to, "550 No such user here"],
+  [to, "550 Unknown user <relay.sender@quota.example>"],
+  [to, "550 5.1.1 User unknown in relay recipient table"],
+  [to, "556 5.1.10 Domain does not accept mail"],
+  [to, "550 5.2.1 Mailbox disabled"],
+  [to, "552 5.2.2 Mailbox over quota"],
+  ["DATA", "550 5.1.1 User unknown"],
+])("reports a bounce when %s gets %s", async (address, reply) => {
   const { inbox, send, enqueue } = await setUp();
-  inbox.refusals.set(to, 550);
+  inbox.refusals.set(address, reply);
   await send();
   expect(enqueue.mock.calls).toEqual([["RecordBounce", expect.stringContaining("review-1")]]);
 });
@@ -88,4 +112,15 @@ it("emails an alarm once, after the mail server is back, and never from a held c
   await reportAlarms(figures(), false);
   await reportAlarms(figures(), false);
   expect(inbox.mails).toMatchObject([{ to, subject: "Suy Tôn alarm: ServerErrors" }]);
+});
+
+it("keeps an alarm's email until the sender's quota allows it", async () => {
+  const { inbox, reportAlarms } = await setUp();
+  const { record, figures } = createFigureStore(now);
+  record("MailFailures");
+  inbox.refusals.set("DATA", "550 5.4.5 Daily user sending limit exceeded");
+  await reportAlarms(figures(), false);
+  inbox.refusals.clear();
+  await reportAlarms(figures(), false);
+  expect(inbox.mails).toMatchObject([{ to, subject: "Suy Tôn alarm: BackgroundFailures" }]);
 });

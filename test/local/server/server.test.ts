@@ -90,10 +90,10 @@ it("goes from the first email to a signed decision with delivered emails only", 
     expect.stringContaining(`${site}/suy-ton-dossiers/`),
   ]);
 
-  // A temporary refusal survives a restart, during which the mail server is down.
-  inbox.refusals.set(reviewer, 451);
+  // An email over the sender's quota survives a restart, during which the mail server is down.
+  inbox.refusals.set(reviewer, "550 5.4.5 Daily user sending limit exceeded");
   await submitNomination(site, id, officer);
-  await vi.waitUntil(() => firstHost.stderr().includes("refused it (451)"), patience);
+  await vi.waitUntil(() => firstHost.stderr().includes("sending limit (550 5.4.5)"), patience);
   await inbox.stop();
   inbox.refusals.clear();
   expect(await firstHost.kill("SIGTERM")).toBe(0);

@@ -19,11 +19,13 @@ export async function findFreePort(): Promise<number> {
 /** Starts a real SMTP server on loopback that requires a login and keeps its emails in memory. */
 export async function startSmtpInbox(options: SMTPServerOptions = {}) {
   const mails: Received[] = [];
-  /** The SMTP status with which an address is refused. */
-  const refusals = new Map<string, number>();
-  const refuse = (address: string) => {
-    const responseCode = refusals.get(address);
-    return responseCode ? Object.assign(new Error(`No ${address}`), { responseCode }) : null;
+  /** The status or the whole reply with which an address, or the content under `DATA`, is refused. */
+  const refusals = new Map<string, number | string>();
+  const refuse = (key: string) => {
+    const reply = refusals.get(key)?.toString();
+    if (reply === undefined) return null;
+    const responseCode = Number(reply.slice(0, 3));
+    return Object.assign(new Error(`${reply.slice(4)} <${key}>`.trim()), { responseCode });
   };
   const port = await findFreePort();
   const listen = async () => {
@@ -53,8 +55,9 @@ export async function startSmtpInbox(options: SMTPServerOptions = {}) {
             messageId = "",
           } = await PostalMime.parse(raw);
           const to = envelope.rcptTo.map(({ address }) => address).join(", ");
-          mails.push({ id: messageId, at: date, to, subject, text, html, raw });
-          done();
+          const refusal = refuse("DATA");
+          if (!refusal) mails.push({ id: messageId, at: date, to, subject, text, html, raw });
+          done(refusal);
         };
         void receive();
       },

@@ -3,8 +3,9 @@ import * as z from "zod";
 import type { SmtpSettings } from "./server-settings.ts";
 
 /**
- * `rejected` and `deferred` are the permanent and the temporary refusal of one email. `unreachable`
- * is an outage, and `misconfigured` a refused login or sender, or a TLS failure.
+ * `rejected` is a permanent refusal of the recipient, and `deferred` any other refusal of one email.
+ * `unreachable` is an outage or an exhausted quota, and `misconfigured` a refused login or sender,
+ * or a TLS failure.
  */
 type SmtpFailure = {
   readonly kind: "deferred" | "misconfigured" | "rejected" | "unreachable";
@@ -63,18 +64,26 @@ const outageCode = /^E(?:CONN\w+|TIMEDOUT|DNS|PIPE|HOSTUNREACH|NETUNREACH|ADDRNO
 /** RFC 5321: the server is shutting down. RFC 4954: it requires a login. Neither is about one email. */
 const [closingCode, loginRequiredCode] = [421, 530];
 
+/** RFC 3463's "mail system congestion", with which providers report the sender's daily quota. */
+const congestionDetail = ".4.5";
+
 function classifySmtpError(error: unknown): SmtpFailure {
   const { message, code, originalCode, command, responseCode, response } = SmtpError.parse(
     error instanceof Error ? error : {},
   );
   const isTemporary = responseCode >= 400 && responseCode < 500;
+  const enhancedCode = /^\d{3}[ -]([45](?:\.\d{1,3}){2})(?![\d.])/u.exec(response)?.[1];
+  const status = `${responseCode || originalCode || code} ${enhancedCode ?? ""}`.trim();
+  if (enhancedCode?.endsWith(congestionDetail))
+    return { kind: "unreachable", reason: `is over its sending limit (${status})` };
   const isAboutEmail =
     ["RCPT TO", "DATA"].includes(command) &&
     responseCode >= 400 &&
     ![closingCode, loginRequiredCode].includes(responseCode);
-  if (isAboutEmail)
-    return { kind: isTemporary ? "deferred" : "rejected", reason: `refused it (${responseCode})` };
-  const status = responseCode > 0 ? responseCode : originalCode || code;
+  if (isAboutEmail) {
+    const isBounce = !isTemporary && refusesRecipient(command, response, enhancedCode);
+    return { kind: isBounce ? "rejected" : "deferred", reason: `refused it (${status})` };
+  }
   if (isTemporary || outageCode.test(code) || outageCode.test(originalCode))
     return { kind: "unreachable", reason: `is not available (${status})` };
   const misconfigured = (reason: string) => ({ kind: "misconfigured", reason }) as const;
@@ -85,4 +94,27 @@ function classifySmtpError(error: unknown): SmtpFailure {
   // Without a response, the message is Node's own, such as "self-signed certificate".
   const detail = response === "" ? message.split("\n")[0] : status;
   return misconfigured(`offers no TLS with a valid certificate (${detail})`);
+}
+
+/** RFC 3463 and 7505: the destination address. 5.1.7 and 5.1.8 are the sender's, and 5.1.0 either's. */
+const badAddressCodes = new Set(["5.1.1", "5.1.2", "5.1.3", "5.1.4", "5.1.6", "5.1.10"]);
+/** RFC 3463: a disabled or full mailbox. After `DATA`, that can be the sender's own. */
+const badMailboxCodes = new Set(["5.2.1", "5.2.2"]);
+const senderTrouble =
+  /\b(?:sender|sending|relay|quota|limit|exceed|rate\b|too many|polic|spam|block|blacklist|auth|suspend)/iu;
+
+/** A server may delay its refusal of the sender until `RCPT TO`, so the command alone proves nothing. */
+function refusesRecipient(
+  command: string,
+  response: string,
+  enhancedCode: string | undefined,
+): boolean {
+  const isAtRecipient = command === "RCPT TO";
+  if (enhancedCode !== undefined && enhancedCode !== "5.0.0")
+    return (
+      badAddressCodes.has(enhancedCode) || (isAtRecipient && badMailboxCodes.has(enhancedCode))
+    );
+  // RFC 5321's codes for a bad mailbox also serve for policy, so only the words tell them apart.
+  const words = response.split(/\s+/u).filter((word) => !word.includes("@"));
+  return isAtRecipient && /^55[0136]/u.test(response) && !senderTrouble.test(words.join(" "));
 }
