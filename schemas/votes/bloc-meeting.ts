@@ -34,6 +34,10 @@ export const BlocMeeting = z.object({
       award: AwardCodeSchema,
       rank: PositiveInt.optional(),
       runnerUp: z.literal(true).optional(),
+      /** It left the vote before the result was confirmed, and has no rank. */
+      withdrawn: z.literal(true).optional(),
+      /** The rank in the minutes, if a withdrawal has changed it. */
+      minutedRank: PositiveInt.optional(),
     }),
   ),
   /** Everyone who entered or sent the result. None of them may confirm it. */

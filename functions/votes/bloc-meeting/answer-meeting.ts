@@ -13,6 +13,7 @@ import { Forbidden, InvalidInput, NotFound, StaleWrite } from "../../platform/pu
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { type Reply, htmlReply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { loadMeetingWithdrawals } from "../results/record-withdrawals.ts";
 import { belongsToCluster, findOrganiserSeat } from "../session/session-body.rules.ts";
 import { applyMeeting } from "./apply-meeting.ts";
 import type { MeetingObstacle } from "./bloc-meeting.messages.ts";
@@ -50,7 +51,12 @@ type Context = BlocInSeason & {
 export function answerMeeting(deps: MeetingDeps, request: SignedInRequest): Promise<Reply> {
   const { method, query, viewer, form } = request;
   return retryOnConflict(async () => {
-    const context = await loadContext(deps, request);
+    const stored = await loadContext(deps, request);
+    const marked = await loadMeetingWithdrawals(deps, stored.meeting);
+    // Saving raises the version, so a form that was shown before the withdrawal confirms nothing.
+    const isSaved = marked && method === "POST" && findOrganiserSeat(viewer, stored.bloc);
+    const current = isSaved ? await deps.sessions.saveMeeting(marked) : marked;
+    const context = { ...stored, meeting: current ?? stored.meeting };
     const { meeting, files, bloc } = context;
     if (method === "GET" && query.has("file")) {
       const file = currentFiles(files).find(({ id }) => id === query.get("file"));

@@ -6,6 +6,7 @@ import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { buildSessionMail, paragraph } from "../session/session.mails.ts";
+import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import { describeEntry } from "./bloc-meeting.rules.ts";
 
 type MeetingFacts = {
@@ -59,6 +60,9 @@ export function buildMeetingResultMail(facts: MeetingFacts, to: Person): Mail {
       kind: "list",
       items: entries.map((entry) => `${entry.name} – ${describeEntry(entry, "vi")}`),
     },
+    ...(entries.some(({ withdrawn }) => withdrawn)
+      ? [paragraph(blocMeetingMessages.vi.withdrawalRule)]
+      : []),
     paragraph(
       "Ông/bà không cần làm gì thêm. Nếu kết quả khác với cuộc họp, xin báo ngay cho Liên minh HTX tỉnh.",
     ),

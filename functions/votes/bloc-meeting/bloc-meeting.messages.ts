@@ -11,6 +11,10 @@ export const blocMeetingMessages = defineMessages({
       `Khối có ${members} thành viên; cần ít nhất ${quorum} đơn vị dự họp.`,
     rank: (rank: number, award: string) => `Xếp thứ ${rank}: ${award}`,
     notProposed: "Không đề nghị",
+    withdrawn: "Đã rút hồ sơ",
+    minuted: (result: string, rank: number) => `${result} (biên bản xếp thứ ${rank})`,
+    withdrawalRule:
+      "Đơn vị rút hồ sơ trước khi kết quả được xác nhận thì không giữ suất; các đơn vị xếp sau được đôn lên.",
     rankTwice: (rank: string, name: string) =>
       `Thứ ${rank} đã ghi cho ${name}; mỗi thứ hạng chỉ có một đơn vị`,
     next: "Lưu, rồi gửi biên bản",
@@ -64,6 +68,10 @@ export const blocMeetingMessages = defineMessages({
       `The bloc has ${members} members; at least ${quorum} must be present.`,
     rank: (rank, award) => `Rank ${rank}: ${award}`,
     notProposed: "Not proposed",
+    withdrawn: "Withdrawn",
+    minuted: (result, rank) => `${result} (rank ${rank} in the minutes)`,
+    withdrawalRule:
+      "A unit that withdraws before the result is confirmed takes no place, and those ranked behind it move up.",
     rankTwice: (rank, name) => `${name} already has rank ${rank}; each rank is for one unit`,
     next: "Save, then upload the minutes",
     ballotInstead: "Open a secret ballot",

@@ -100,6 +100,7 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
           result: describeEntry(entry, language),
         }))}
       />
+      {meeting.entries.some(({ withdrawn }) => withdrawn) && <p>{messages.withdrawalRule}</p>}
       {state === "draft" && (
         <p>
           <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>

@@ -36,9 +36,13 @@ export const describeEntry = (
   language: Language,
 ): string => {
   const messages = blocMeetingMessages[language];
-  return entry.rank === undefined
-    ? messages.notProposed
-    : messages.rank(entry.rank, shortAwardName(resultAward(entry))[language]);
+  const { rank, withdrawn, minutedRank } = entry;
+  const unranked = withdrawn ? messages.withdrawn : messages.notProposed;
+  const result =
+    rank === undefined
+      ? unranked
+      : messages.rank(rank, shortAwardName(resultAward(entry))[language]);
+  return minutedRank === undefined ? result : messages.minuted(result, minutedRank);
 };
 
 const toPlace = ({ flagsPerCluster }: Season, rank: number): Pick<Entry, "rank" | "runnerUp"> => ({
@@ -129,9 +133,11 @@ export function isMeetingCurrent(
   choices: MeetingChoices,
 ): boolean {
   const free = listFreeRanks(choices);
+  const remaining = entries.filter(({ withdrawn }) => !withdrawn);
   return (
     members === choices.members &&
-    entries.every(
+    remaining.length > 0 &&
+    remaining.every(
       ({ nominationId, visit, rank, runnerUp }) =>
         choices.nominees.some((one) => one.nominationId === nominationId && one.visit === visit) &&
         (rank === undefined ||

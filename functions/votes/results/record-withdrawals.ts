@@ -1,12 +1,14 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { loadExcludedNominees } from "../session/session-nominations.ts";
+import { loadExcludedNominees, loadExclusions } from "../session/session-nominations.ts";
 import { updateSession } from "../session/update-session.ts";
 import { buildWithdrawalMail } from "./withdrawal.mails.ts";
-import { isResultPending, withWithdrawals } from "./withdrawal.rules.ts";
+import { isResultPending, withMeetingWithdrawals, withWithdrawals } from "./withdrawal.rules.ts";
 
 export type WithdrawalDeps = Pick<
   Deps,
@@ -29,11 +31,26 @@ export async function recordWithdrawals(deps: WithdrawalDeps, stored: Session): 
   return saved ?? session;
 }
 
-/** Takes a nomination that was just withdrawn off the session that lists it, if there is one. */
+/** Returns a meeting with the withdrawals that its stored record lacks. Undefined if there are none. */
+export async function loadMeetingWithdrawals(
+  deps: Pick<Deps, "nominations">,
+  meeting: BlocMeeting,
+): Promise<BlocMeeting | undefined> {
+  if (meeting.state !== "waiting") return undefined;
+  return withMeetingWithdrawals(meeting, (await loadExclusions(deps, meeting.entries)).gone);
+}
+
+/** Takes a nomination that was just withdrawn off the session or meeting that lists it, if any. */
 export async function removeFromVote(
   deps: WithdrawalDeps,
-  { id, seasonId }: Pick<Nomination, "id" | "seasonId">,
+  { id, seasonId, blocMeeting }: Pick<Nomination, "blocMeeting" | "id" | "seasonId">,
 ): Promise<void> {
+  if (blocMeeting)
+    return retryOnConflict(async () => {
+      const meeting = await deps.sessions.findMeeting(blocMeeting.id);
+      const marked = meeting && (await loadMeetingWithdrawals(deps, meeting));
+      if (marked) await deps.sessions.saveMeeting(marked);
+    });
   const unfinished = await deps.sessions.listUnfinished();
   for (const summary of unfinished.filter((item) => item.seasonId === seasonId)) {
     const session = await deps.sessions.find(summary.id);

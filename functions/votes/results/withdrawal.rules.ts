@@ -1,5 +1,6 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { finalResults } from "./results.rules.ts";
 
@@ -25,4 +26,35 @@ export function withWithdrawals(
   const round = session.results.length + 1;
   const added = [...ids].map((nominationId) => ({ nominationId, at, round }));
   return { ...session, withdrawn: [...(session.withdrawn ?? []), ...added] };
+}
+
+/**
+ * Applies a ballot's rule to a meeting that awaits confirmation: a nominee that is `gone` takes no
+ * place, and those ranked behind it move up. Returns undefined if there is nothing to mark.
+ */
+export function withMeetingWithdrawals(
+  meeting: BlocMeeting,
+  gone: ReadonlySet<string>,
+): BlocMeeting | undefined {
+  const isNew = meeting.entries.some((one) => gone.has(one.nominationId) && !one.withdrawn);
+  if (meeting.state !== "waiting" || !isNew) return undefined;
+  const places = meeting.entries
+    .flatMap(({ rank, runnerUp }) =>
+      rank === undefined ? [] : { rank, ...(runnerUp && { runnerUp }) },
+    )
+    .toSorted((a, b) => a.rank - b.rank);
+  const vacated = meeting.entries.flatMap(({ nominationId, rank }) =>
+    gone.has(nominationId) ? (rank ?? []) : [],
+  );
+  const entries = meeting.entries.map(({ rank, runnerUp: _runnerUp, ...entry }) => {
+    const withdrawn = gone.has(entry.nominationId) && ({ withdrawn: true } as const);
+    if (rank === undefined) return { ...entry, ...withdrawn };
+    const steps = vacated.filter((other) => other < rank).length;
+    const place = places[places.findIndex((one) => one.rank === rank) - steps];
+    const minuted = (withdrawn || steps > 0) && { minutedRank: entry.minutedRank ?? rank };
+    return { ...entry, ...minuted, ...(withdrawn || place) };
+  });
+  // Without a nominee there is nothing to confirm, and the bloc can record its next meeting.
+  const state = entries.every(({ withdrawn }) => withdrawn) ? "draft" : "waiting";
+  return { ...meeting, entries, state };
 }

@@ -6,7 +6,7 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
+import type { Candidate, Session } from "../../../schemas/votes/session.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { roundCandidates, isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
@@ -190,16 +190,20 @@ type ExcludedNominees = {
   readonly frozen: ReadonlySet<string>;
 };
 
-/**
- * Loads which of a round's nominees have left the voting stage since the list was fixed, and which
- * are frozen.
- */
-export async function loadExcludedNominees(
-  { nominations }: Pick<Deps, "nominations">,
+export const loadExcludedNominees = (
+  deps: Pick<Deps, "nominations">,
   session: Session,
   round: number,
+): Promise<ExcludedNominees> => loadExclusions(deps, roundCandidates(session, round));
+
+/**
+ * Loads which nominees of a ballot or a meeting have left the voting stage since its list was fixed,
+ * and which are frozen.
+ */
+export async function loadExclusions(
+  { nominations }: Pick<Deps, "nominations">,
+  candidates: readonly Pick<Candidate, "nominationId" | "visit">[],
 ): Promise<ExcludedNominees> {
-  const candidates = roundCandidates(session, round);
   const found = await nominations.findMany(candidates.map(({ nominationId }) => nominationId));
   const isStillInStage = ({ nominationId, visit }: (typeof candidates)[number]) =>
     found.some(

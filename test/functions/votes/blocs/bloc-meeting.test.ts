@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
+import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-nomination.ts";
 import { loadUploadDestination } from "../../../../functions/nominations/documents/upload-destination.ts";
 import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerMeeting } from "../../../../functions/votes/bloc-meeting/answer-meeting.ts";
@@ -193,4 +194,63 @@ it("can be sent from a page that was loading while its minutes were checked", as
   const { html } = await open("can-bo-1");
   const seen = /name="seen" value="(\d+)"/u.exec(html)![1]!;
   expect((await open("can-bo-1", { act: "send", seen })).status).toBe(303);
+});
+
+const withdraw = (unit: number) =>
+  withdrawDossier(deps, anId("n", unit), deps.viewer(`can-bo-${unit}`).seats[0]!);
+
+async function sendResult(ranks: readonly string[]) {
+  await start();
+  await record("can-bo-1", ranks);
+  await uploadMinutes();
+  await act("can-bo-1", "send");
+}
+
+it("gives the place of a winner that withdraws before the confirmation to the next in rank", async () => {
+  await sendResult(["1", "2", "3"]);
+  const seen = (await open("lan")).hidden("seen");
+  await withdraw(1);
+  expect((await open("lan")).text).toMatch(/HTX mẫu 01\s*Đã rút hồ sơ/u);
+  expect((await open("lan", { act: "confirm", checked: "yes", seen })).status).toBe(409);
+  expect((await act("lan", "confirm", { checked: "yes" })).status).toBe(303);
+
+  const results = await Promise.all(range(1, 3).map(deps.findNomination));
+  expect(results.map(({ blocResult }) => blocResult)).toMatchObject([
+    undefined,
+    { rank: 1, award: "FLAG_PROVINCE" },
+    { rank: 2, award: "FLAG_PROVINCE" },
+  ]);
+  expect(deps.mails.at(-1)?.text).toContain("HTX mẫu 01 – Đã rút hồ sơ");
+  await deps.nominate(4);
+  await deps.openVote("can-bo-1", [4]);
+  expect(await deps.sessions.find(deps.sessionId)).toMatchObject({ flagPlaces: 0, meritPlaces: 2 });
+});
+
+it("shows a withdrawal that was never marked on the record before it can be confirmed", async () => {
+  await sendResult(["1", "none", "none"]);
+  const seen = (await open("lan")).hidden("seen");
+  vi.spyOn(deps.sessions, "saveMeeting").mockRejectedValueOnce(new Error("interrupted"));
+  await withdraw(1);
+  const page = await open("lan", { act: "confirm", checked: "yes", seen });
+  expect([page.status, page.text]).toEqual([409, expect.stringContaining("Đã rút hồ sơ")]);
+  await open("lan", { act: "confirm", checked: "yes", seen: page.hidden("seen") });
+  expect((await deps.nominations.findStage(anId("n", 2), 1))?.answer?.outcome).toBe("not-chosen");
+});
+
+it("leaves a place empty that is given up after the confirmation", async () => {
+  await sendResult(["1", "2", "3"]);
+  await act("lan", "confirm", { checked: "yes" });
+  const before = await deps.findNomination(1);
+  const after = { ...before, state: "closed", ending: "withdrawn" } as const;
+  await deps.nominations.save({ before, after, events: [] });
+  await deps.nominate(4);
+  await deps.openVote("can-bo-1", [4]);
+  expect(await deps.sessions.find(deps.sessionId)).toMatchObject({ flagPlaces: 0, meritPlaces: 1 });
+});
+
+it("awaits no confirmation once every nominee has withdrawn", async () => {
+  await sendResult(["1", "2", "3"]);
+  for (const unit of range(1, 3)) await withdraw(unit);
+  expect((await deps.sessions.findMeeting(id))?.state).toBe("draft");
+  expect((await act("can-bo-1", "send")).status).toBe(422);
 });
