@@ -36,7 +36,7 @@ export const startSeasonHost = async (options: Partial<HostOptions> = {}): Promi
     dataDir: folder.path,
     port: 0,
     clockStart: demoStartMs,
-    env: {},
+    env: { INDEX_LAG_MS: process.env["INDEX_LAG_MS"] },
     ...options,
   });
   await loadBaseRegistry(host);

@@ -58,7 +58,11 @@ export const startEmbeddedStores = async (
         restoreSnapshot(file, copy);
       };
     },
+    /** Keeps all later writes out of the indexes, as a lag on AWS does, until `releaseIndexes`. */
+    holdIndexes: () => dynamodb.setIndexLag({ now: () => 0, nextDelayMs: () => 1 }),
+    releaseIndexes: () => dynamodb.setIndexLag(),
     close: async (): Promise<void> => {
+      await dynamodb.setIndexLag();
       process.env = originalEnv;
       restoreSnapshot(file);
       idle.push(stores);

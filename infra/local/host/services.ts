@@ -13,7 +13,7 @@ import { startS3 } from "../emulators/s3/start-s3.ts";
 import { withSavedPorts } from "./data-folder/state-files.ts";
 import { localConfig } from "./local-config.ts";
 import { describeError, StartFailure } from "../errors.ts";
-import { endpointVariables, type Endpoints, type ServiceName } from "./settings.ts";
+import { endpointVariables, type Endpoints, readIndexLag, type ServiceName } from "./settings.ts";
 import type { Execution } from "../emulators/states/execution.ts";
 import type { InvokeTask } from "../emulators/states/invoke.ts";
 import { startStates, type StatesEmulator } from "../emulators/states/start-states.ts";
@@ -56,6 +56,7 @@ const buckets: Buckets = {
  */
 export const startServices = async (options: ServiceOptions): Promise<Services> => {
   const { folder, access, clock, env, callTask, signingKey, fileReceived, mailBounced } = options;
+  const indexLag = readIndexLag(env, clock.now);
   const onSavedPort = withSavedPorts(folder);
   await using cleanup = new AsyncDisposableStack();
 
@@ -82,7 +83,7 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
 
   const [dynamodb, s3, ses, kms] = await allStarted([
     startUnlessExternal("dynamodb", (port, serviceFolder) =>
-      startDynamodb({ folder: serviceFolder, access, tables: tableDefinitions, port }),
+      startDynamodb({ folder: serviceFolder, access, tables: tableDefinitions, port, indexLag }),
     ),
     startUnlessExternal("s3", (port, serviceFolder) =>
       startS3({

@@ -1,6 +1,7 @@
 import type { FunctionSpec } from "../../../functions/manifest.ts";
 import { type Env, HelpLine, TrustedProxies } from "../../../schemas/runtime/env.ts";
 import type { Access } from "../access.ts";
+import { type IndexLag, spreadDelays } from "../emulators/dynamodb/index-lag.ts";
 import type { MachineArns } from "./machines.ts";
 import { localConfig } from "./local-config.ts";
 import { StartFailure } from "../errors.ts";
@@ -93,6 +94,18 @@ export const readTrustedProxies = (
   const { error } = TrustedProxies.safeParse(text);
   if (!error) return text;
   throw new StartFailure(`TRUSTED_PROXIES is "${text}": it ${error.issues[0]?.message ?? ""}`);
+};
+
+export const readIndexLag = (
+  env: Readonly<Record<string, string | undefined>>,
+  now: IndexLag["now"],
+): IndexLag | undefined => {
+  const text = env["INDEX_LAG_MS"] ?? "";
+  if (!/^\d{0,9}$/u.test(text))
+    throw new StartFailure(
+      `INDEX_LAG_MS is "${text}": it must be a whole number of milliseconds, of at most 9 digits`,
+    );
+  return Number(text) === 0 ? undefined : { now, nextDelayMs: spreadDelays(Number(text)) };
 };
 
 const serviceNames = ["dynamodb", "s3", "states", "ses", "kms"] as const;

@@ -13,6 +13,7 @@ import { findDatabaseBinary, superviseDatabase } from "./database.ts";
 import { claimDatabaseFolder } from "./folder-owner.ts";
 import { createForwarder } from "./forward.ts";
 import { type SendDynamodbRequest, createAuthorizer, toDynamodbError } from "./authorizer.ts";
+import { createIndexLagger, type IndexLag } from "./index-lag.ts";
 import { ensureTable, type TableDefinition } from "./tables.ts";
 import { createRowShuffler } from "./row-shuffler.ts";
 
@@ -24,6 +25,7 @@ type Options = {
   readonly access: Access;
   readonly tables: { readonly work: TableDefinition; readonly ballots: TableDefinition };
   readonly port?: number;
+  readonly indexLag?: IndexLag | undefined;
 };
 
 /** The DynamoDB emulator, with direct access for functions that run in this process. */
@@ -32,6 +34,8 @@ export type DynamodbEmulator = Emulator & {
   readonly clientFor: (caller: Caller) => SendDynamodbRequest;
   /** The number of in-process requests so far. */
   readonly requestCount: () => number;
+  /** Brings the indexes up to date, and makes them lag from now on if `lag` is given. */
+  readonly setIndexLag: (lag?: IndexLag) => Promise<void>;
 };
 
 /**
@@ -43,6 +47,7 @@ export const startDynamodb = async ({
   access,
   tables,
   port = 0,
+  indexLag,
 }: Options): Promise<DynamodbEmulator> => {
   const binary = findDatabaseBinary();
   await mkdir(folder, { recursive: true });
@@ -61,8 +66,12 @@ export const startDynamodb = async ({
     forward(operation, JSON.stringify(input), false);
   await Promise.all([ensureTable(operate, tables.work), ensureTable(operate, tables.ballots)]);
   shuffler.begin();
+  const lagger = createIndexLagger(forward, tables.work);
+  const setIndexLag = (lag?: IndexLag) => (lag ? lagger.start(lag) : lagger.stop());
+  await setIndexLag(indexLag);
+  if (indexLag) cleanup.defer(lagger.stop);
   const names = { work: tables.work.TableName, ballots: tables.ballots.TableName };
-  const clientFor = createAuthorizer(names, shuffler.wrap(forward));
+  const clientFor = createAuthorizer(names, shuffler.wrap(lagger.forward));
   const handle = async (request: IncomingMessage) => {
     const body = await readRequestBody(request, maxBodyBytes);
     return clientFor(identifyCaller(request, access))(parseOperation(request), parseJsonBody(body));
@@ -89,6 +98,7 @@ export const startDynamodb = async ({
       };
     },
     requestCount: () => requestCount,
+    setIndexLag,
     get pid() {
       return database.pid();
     },
