@@ -1,9 +1,7 @@
 import type { AwardCode } from "../../schemas/catalogue/awards.ts";
-import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import type { Pledge, CampaignYearKey } from "../../schemas/registry/pledge.ts";
 import type { Organisation, Season } from "../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
-import { withRecentReads } from "../platform/request-cache.ts";
 import type { Deps } from "../ports/deps.ts";
 import {
   type MissingPledgeObstacle,
@@ -53,15 +51,6 @@ export async function findSignedPledge(
   return (await loadPledges(registry, campaignYear, owner)).find(
     ({ signed }) => signed !== undefined,
   );
-}
-
-/** Reads a unit's own pledge in one batch with its season. The recent season supplies only the key. */
-export async function prefetchPledge(
-  deps: Pick<Deps, "clock" | "registry">,
-  { seasonId, ownerId }: Pick<Nomination, "ownerId" | "seasonId">,
-): Promise<void> {
-  const season = await withRecentReads(deps.clock, () => deps.registry.findSeason(seasonId));
-  await findSignedPledge(deps, season, { id: ownerId, predecessors: [] });
 }
 
 const loadPledges = (

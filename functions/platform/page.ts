@@ -1,5 +1,6 @@
 import type { PersonRole } from "../../schemas/registry/registry.ts";
 import { httpHandler, type HttpHandler } from "./http/http-handler.ts";
+import { type RouteParams, withRouteParams } from "./http/route-params.ts";
 import { admitViewer, requireAudience } from "./middleware/audience.ts";
 import { rejectCrossSitePost, verifyCsrfToken } from "./middleware/csrf.ts";
 import { linkTokenOf, requireLinkToken } from "./middleware/link-token.ts";
@@ -13,53 +14,44 @@ import type { ParsedRequest } from "./request.ts";
 import { buildPageContext } from "./http/build-page-context.ts";
 import { confirmDraftSent, withoutDraftId } from "./forms/draft.ts";
 
-export type PageRequest = ParsedRequest & { readonly pageContext: PageContext };
-
-export type SignedInRequest = PageRequest & { readonly viewer: Viewer };
-
-/** A request by a member of the route's audience, with the seat that admitted them. */
-export type AuthorisedRequest = SignedInRequest & { readonly seat: PersonRole };
-
-type PageSpec = PageAccess & {
-  /**
-   * Prefetches the items that the page last read for this visitor. Not for a handler that must read
-   * an item after something else, such as a version after the rows that it covers.
-   */
-  readonly usesReadHints?: true;
+export type PageRequest<Params = object> = ParsedRequest<Params> & {
+  readonly pageContext: PageContext;
 };
 
-type PageAccess =
+export type SignedInRequest<Params = object> = PageRequest<Params> & { readonly viewer: Viewer };
+
+/** A request by a member of the route's audience, with the seat that admitted them. */
+export type AuthorisedRequest<Params = object> = SignedInRequest<Params> & {
+  readonly seat: PersonRole;
+};
+
+type PageSpec<Name extends string, Params = RouteParams<NoInfer<Name>>> =
   | {
-      readonly name: string;
+      readonly name: Name;
       readonly for: "everyone";
       /** Accepts a multipart form with a file. */
       readonly files?: true;
-      readonly run: Run<PageRequest>;
+      readonly run: Run<PageRequest<Params>>;
     }
   | {
-      readonly name: string;
+      readonly name: Name;
       readonly for: Audience;
       readonly files?: true;
-      readonly prefetch?: Prefetch;
-      readonly run: Run<AuthorisedRequest>;
+      readonly run: Run<AuthorisedRequest<Params>>;
     }
   | {
-      readonly name: string;
+      readonly name: Name;
       /** For a page that shows only what belongs to the viewer, who may hold no role. */
       readonly for: "anyone-signed-in";
       readonly files?: true;
-      readonly prefetch?: Prefetch;
-      readonly run: Run<SignedInRequest>;
+      readonly run: Run<SignedInRequest<Params>>;
     }
   | {
-      readonly name: string;
+      readonly name: Name;
       readonly for: "link";
       readonly files?: true;
-      readonly run: Run<PageRequest & { readonly token: string }>;
+      readonly run: Run<PageRequest<Params> & { readonly token: string }>;
     };
-
-/** Reads one record, such as the one that the URL names, while the session is being looked up. */
-type Prefetch = (request: ParsedRequest) => Promise<unknown>;
 
 type Run<Request> = (request: Request) => Promise<Reply>;
 
@@ -74,15 +66,14 @@ type Run<Request> = (request: Request) => Promise<Reply>;
  *   run: inject([providers.nominations], showDesk),
  * });
  */
-export const page = (spec: PageSpec): HttpHandler =>
+export const page = <Name extends string>(spec: PageSpec<Name>): HttpHandler =>
   httpHandler({
     name: spec.name,
     middlewares: middlewaresFor(spec),
-    usesReadHints: spec.usesReadHints,
     run: async (event) => confirmDraftSent(requestOf(event).form, await runPage(spec, event)),
   });
 
-const middlewaresFor = (spec: PageSpec): RouteMiddleware[] => {
+const middlewaresFor = <Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] => {
   if (spec.for === "everyone")
     return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
   if (spec.for === "link") {
@@ -97,7 +88,7 @@ const middlewaresFor = (spec: PageSpec): RouteMiddleware[] => {
   return [
     parseRequest({ files: spec.files }),
     rejectCrossSitePost(),
-    loadSession(spec.prefetch),
+    loadSession(),
     requireSignIn(),
     ...(spec.for === "anyone-signed-in" ? [] : [requireAudience(spec.for)]),
     parseUpload(),
@@ -105,11 +96,11 @@ const middlewaresFor = (spec: PageSpec): RouteMiddleware[] => {
   ];
 };
 
-const runPage = (spec: PageSpec, event: RouteEvent): Promise<Reply> => {
-  const parsed = requestOf(event);
+const runPage = <Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> => {
+  const parsed = withRouteParams<Name>(requestOf(event));
   const request = { ...parsed, form: withoutDraftId(parsed.form) };
   const { viewer } = event;
-  const secret = spec.for === "link" ? linkTokenOf(request) : sessionCookieOf(request);
+  const secret = spec.for === "link" ? linkTokenOf(requestOf(event)) : sessionCookieOf(request);
   const pageContext = buildPageContext(request, secret, viewer);
   if (spec.for === "everyone") return spec.run({ ...request, pageContext });
   if (spec.for === "link") return spec.run({ ...request, pageContext, token: secret });

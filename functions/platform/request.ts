@@ -5,12 +5,12 @@ import { InvalidInput } from "./pure/errors.ts";
 import { cookiePrefix, readTrustedProxies } from "./setting.ts";
 import { findVisitorAddress } from "./http/visitor-address.ts";
 
-/** A parsed HTTP request. HEAD is treated as GET. */
-export type ParsedRequest = {
+/** A parsed HTTP request. HEAD is treated as GET. `Params` names the path parameters that are read. */
+export type ParsedRequest<Params = object> = {
   readonly method: "GET" | "POST";
   /** The raw path and query string. */
   readonly path: string;
-  readonly params: Readonly<Record<string, string>>;
+  readonly params: Readonly<Params>;
   readonly query: URLSearchParams;
   /** The posted fields; empty on GET. */
   readonly form: URLSearchParams;

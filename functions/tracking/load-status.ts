@@ -16,7 +16,7 @@ import { extractConsultations } from "../nominations/questions/offices.rules.ts"
 import { buildChecklist, textEditedAt } from "../nominations/dossier/checklist.rules.ts";
 import { isEditable } from "../nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
-import { findSignedPledge, findPledgeObstacles, prefetchPledge } from "../campaigns/find-pledge.ts";
+import { findSignedPledge, findPledgeObstacles } from "../campaigns/find-pledge.ts";
 import { extractQuestions } from "../nominations/questions/questions.rules.ts";
 import { extractAnsweredObjections } from "../nominations/dossier/objections.rules.ts";
 import { loadScoringScale } from "../nominations/scores/scoring-scale.ts";
@@ -84,10 +84,6 @@ export async function loadStatusOf(
     loadRecentVersions(nominations, nomination),
     holder ? registry.listSeatHolders(holder, toLocalDate(now)) : [],
     loadAmendments(deps, nomination),
-    // Prefetched for the timeline, which names mostly these.
-    registry.findPeople((nomination.participants ?? []).map(({ personId }) => personId)),
-    registry.findOrganisations([nomination.allianceId, ...(holder ? [holder.organisationId] : [])]),
-    prefetchPledge(deps, nomination),
   ]);
   if (!season || !owner)
     throw new NotFound(

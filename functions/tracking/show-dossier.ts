@@ -1,32 +1,97 @@
 import * as providers from "../adapters/providers.ts";
-import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
-import { showNomination, statusProviders } from "./show-nomination.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";
 import { page, type SignedInRequest } from "../platform/page.ts";
 import { audiences } from "../platform/pure/audiences.ts";
-import type { Reply } from "../platform/reply.ts";
 import { loadCertificates } from "../decisions/certificates/load-certificates.ts";
+import {
+  findDeskSeat,
+  findOwnerSeat,
+  findViewerSeat,
+  findWriterSeat,
+} from "../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../platform/reply.ts";
+import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
+import { loadTrace } from "./trace/load-trace.ts";
+import { loadPastMails, loadStatusOf } from "./load-status.ts";
+import { ShowNominationPage } from "./show-nomination.page.tsx";
+import type { NominationNotice } from "./status.rules.ts";
+import { loadRemindersFromQuery } from "../work/stalls/reminded-today.ts";
+import { withAwaitedSeat } from "../work/stalls/stall.rules.ts";
 
-const dependencies = [...statusProviders, providers.drawCode, providers.publicUrl];
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.drawCode,
+  providers.hasher,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+  providers.stalls,
+];
 
-/** Shows a nomination's page, led by its certificate once it has one. */
+/** Shows a nomination's status page: its certificate, or its stage, holder and next step. */
 export async function showDossier(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  { viewer, params, pageContext, query }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
-  const { viewer, params, pageContext } = request;
-  const { id, ending, decisionId } = await loadReadableNomination(deps, viewer, params["id"]);
-  const query = { decisionId, only: id, isMock: pageContext.mock };
-  const loadAward = async () => {
-    const certificate = ending === "decided" ? await loadCertificates(deps, query) : undefined;
-    return certificate && { certificate, code: deps.drawCode(certificate.verifyUrl) };
-  };
-  return showNomination(deps, request, loadAward);
+  const stored = await loadReadableNomination(deps, viewer, params.id);
+  const { state, decisionId } = stored;
+  const decision =
+    state === "in-stage" && decisionId !== undefined
+      ? await deps.decisions.find(decisionId)
+      : undefined;
+  const nomination = withAwaitedSeat(stored, decision, deps.clock.now());
+  const pendingStatus = loadStatusOf(deps, viewer, nomination, pageContext.language);
+  const desk = findDeskSeat(viewer) !== undefined;
+  const certificateQuery = { decisionId, only: stored.id, isMock: pageContext.mock };
+  const [status, trace, certificate, mails] = await Promise.all([
+    pendingStatus,
+    loadTrace(deps, viewer, stored, pendingStatus),
+    stored.ending === "decided" ? loadCertificates(deps, certificateQuery) : undefined,
+    desk ? loadPastMails(deps, nomination) : [],
+  ]);
+  const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
+  const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
+  return htmlReply(pageContext, ShowNominationPage, {
+    ...status,
+    now: deps.clock.now(),
+    trace,
+    award: certificate && { certificate, code: deps.drawCode(certificate.verifyUrl) },
+    mails,
+    is: {
+      owner: isOfficer || writer,
+      writer,
+      desk,
+      reviewer: findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined,
+    },
+    notice: parseNotice(query.get("said")),
+    remindedBefore: desk ? await loadRemindersFromQuery(deps, query) : undefined,
+  });
 }
+
+const noticeCodes: readonly NominationNotice[] = [
+  "submitted",
+  "withdrawn",
+  "saved",
+  "sealed",
+  "reminded",
+  "unheld",
+  "enough",
+  "changed",
+  "frozen",
+  "unfrozen",
+  "asked",
+  "nobody",
+  "headAsked",
+  "confirmed",
+];
+const parseNotice = (text: string | null): NominationNotice | undefined =>
+  noticeCodes.find((code) => code === text);
 
 export const handler = page({
   name: "show-dossier",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, showDossier),
 });

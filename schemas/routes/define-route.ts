@@ -5,6 +5,11 @@ type PathValues<Pattern extends string> = Pattern extends `${string}{${string}}$
   ? [PathValue, ...PathValues<Rest>]
   : [];
 
+/** The names of a pattern's parameters. */
+export type ParamNames<Pattern> = Pattern extends `${string}{${infer Name}}${infer Rest}`
+  ? (Name extends `${infer Greedy}+` ? Greedy : Name) | ParamNames<Rest>
+  : never;
+
 export type Route<Pattern extends `/${string}`> = ((...values: PathValues<Pattern>) => string) & {
   readonly pattern: Pattern;
 };
@@ -28,6 +33,9 @@ export function defineRoute<Pattern extends `/${string}`>(pattern: Pattern): Rou
 }
 
 /** The key under which the manifest gives a route its handler. */
-export function routeKey(methods: Methods, route: { readonly pattern: `/${string}` }): RouteKey {
+export function routeKey<Method extends Methods, Pattern extends `/${string}`>(
+  methods: Method,
+  route: { readonly pattern: Pattern },
+): `${Method} ${Pattern}` {
   return `${methods} ${route.pattern}`;
 }

@@ -22,7 +22,6 @@ import { type Figure, highestOf } from "./figure.ts";
 import { startMeteredSeason } from "./metered-season.ts";
 import { median } from "./percentile.ts";
 import { timeRuns } from "./timed.ts";
-import { openWithoutHints } from "../support/open-without-hints.ts";
 
 const provinceCount = 34;
 const blocCount = 15;
@@ -168,8 +167,8 @@ async function measureVisits({ season: host, meter }: Metered, visits: readonly 
     const first = await user.open(path);
     if (mustOpen) expectAccepted(first);
     // A warm function keeps some reads for a minute, so one of the two loads may repeat them.
-    const one = await meter.measure(() => openWithoutHints(user, path));
-    const other = await meter.measure(() => openWithoutHints(user, path));
+    const one = await meter.measure(() => user.open(path));
+    const other = await meter.measure(() => user.open(path));
     measured.set(name, one.requests <= other.requests ? one : other);
   }
   return measured;

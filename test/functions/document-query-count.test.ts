@@ -122,33 +122,23 @@ it("documents need few database reads regardless of data volume", () => {
     aSignedInRequest(signedInAs("desk"), { path, params });
   const [honoured] = decision.awardees;
   const nominationId = honoured?.nominationId ?? "";
-  return expectFewReads(
-    deps,
-    meter,
-    {
-      "a certificate": () =>
-        printCertificates(
-          deps,
-          deskRequest(`/nominations/${nominationId}/certificate.pdf`, { id: nominationId }),
-        ),
-      "the certificates of a decision": () =>
-        printCertificates(deps, deskRequest("/decisions/1/certificates.pdf", { id: decision.id })),
-      "a decision to be signed": () =>
-        showDraft(deps, linkRequestBuilder("sign")(deps.signToken())),
-      "the notice of a return": () =>
-        printReturnNotice(deps, deskRequest("/nominations/1", { id: returnedId, visit: "2" })),
-      "the minutes of a session": () =>
-        printMinutes(deps, deskRequest("/sessions/1", { id: anId("s", 1) })),
-      "who has registered": () =>
-        downloadRegistered(
-          { ...deps, makeWorkbook: writeWorkbook },
-          deskRequest("/campaigns/sheet.xlsx"),
-        ),
-    },
-    {
-      longerChains: {
-        "a decision to be signed": 7,
-      },
-    },
-  );
+  return expectFewReads(deps, meter, {
+    "a certificate": () =>
+      printCertificates(
+        deps,
+        deskRequest(`/nominations/${nominationId}/certificate.pdf`, { id: nominationId }),
+      ),
+    "the certificates of a decision": () =>
+      printCertificates(deps, deskRequest("/decisions/1/certificates.pdf", { id: decision.id })),
+    "a decision to be signed": () => showDraft(deps, linkRequestBuilder("sign")(deps.signToken())),
+    "the notice of a return": () =>
+      printReturnNotice(deps, deskRequest("/nominations/1", { id: returnedId, visit: "2" })),
+    "the minutes of a session": () =>
+      printMinutes(deps, deskRequest("/sessions/1", { id: anId("s", 1) })),
+    "who has registered": () =>
+      downloadRegistered(
+        { ...deps, makeWorkbook: writeWorkbook },
+        deskRequest("/campaigns/sheet.xlsx"),
+      ),
+  });
 });

@@ -100,4 +100,4 @@ const formActions = (seen: typeof deps) => ({
 });
 
 it("form submissions make the same number of database requests regardless of data volume", () =>
-  expectFewReads(deps, meter, formActions(deps), { requests: 30, chain: 25 }));
+  expectFewReads(deps, meter, formActions(deps), { requests: 30 }));

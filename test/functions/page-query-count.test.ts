@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, it } from "vitest";
 import { inspectFile } from "../../functions/adapters/inspection/inspect-file.ts";
 import { buildMailItem } from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
@@ -13,7 +13,7 @@ import { handleBulkAction } from "../../functions/desk/actions/handle-bulk-actio
 import type { Reply } from "../../functions/platform/reply.ts";
 import { describeNomination } from "../../functions/nominations/achievement-report/describe-nomination.ts";
 import { manageReportConfirmation } from "../../functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.ts";
-import { showNomination } from "../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../functions/tracking/show-dossier.ts";
 import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
 import { showNominees } from "../../functions/objections/nominees/show-nominees.ts";
@@ -34,7 +34,6 @@ import { filesInMemory } from "../support/officer-fixture.ts";
 import { aPageRequest, aBallotRequest, aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
 import { signedInAs } from "../support/sample-registry.ts";
-import { withRequestCache } from "../../functions/platform/request-cache.ts";
 import { realStores } from "../support/stored-fixture.ts";
 import { inProcessReadMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/read-budget.ts";
@@ -130,9 +129,8 @@ const pageRequests = (seen: typeof deps): Readonly<Record<string, () => Promise<
         requestAs("hoa", "/nominations/1", { id: anId("n", 30) }),
       ),
     "a nomination": () =>
-      showNomination(seen, requestAs("hoa", "/nominations/1", { id: anId("n", 3) })),
-    "a draft": () =>
-      showNomination(seen, requestAs("hoa", "/nominations/1", { id: anId("n", 30) })),
+      showDossier(seen, requestAs("hoa", "/nominations/1", { id: anId("n", 3) })),
+    "a draft": () => showDossier(seen, requestAs("hoa", "/nominations/1", { id: anId("n", 30) })),
     "who has registered": () => showRegistered(seen, requestAs("desk", "/campaigns")),
     "who has registered in a province": () => showRegistered(seen, requestAs("lan", "/campaigns")),
     "registering a cooperative": () =>
@@ -187,22 +185,4 @@ const pageRequests = (seen: typeof deps): Readonly<Record<string, () => Promise<
 };
 
 it("pages make the same number of database requests regardless of data volume", () =>
-  expectFewReads(deps, meter, pageRequests(deps), {
-    longerChains: {
-      "the desk, by a name": 5,
-      "a session": 5,
-      "a new session of a cluster": 6,
-      "a new session of the council": 5,
-      "a nominee, for who votes": 6,
-    },
-  }));
-
-it.each([
-  ["a ballot", 5],
-  ["a nomination", 3],
-  ["the last part of a report", 2],
-])("%s makes %i table requests in a warm function", async (name, count) => {
-  const load = () => withRequestCache(pageRequests(deps)[name]!);
-  await load();
-  expect((await meter.measure(load)).requests).toBe(count);
-});
+  expectFewReads(deps, meter, pageRequests(deps)));

@@ -177,10 +177,6 @@ const sessionPreviews = (seen: typeof deps) => {
 it("rarely used pages need few database reads regardless of data volume", () =>
   expectFewReads(deps, meter, pageRequests(deps), {
     // It counts every kind of work that a merger moves.
-    moreRequests: { "a merger, looked over": 12 },
-    longerChains: {
-      "what was typed in for a member": 6,
-    },
   }));
 
 it("a session preview does not load the body's past sessions one by one", async () => {
@@ -202,10 +198,5 @@ it("a session preview does not load the body's past sessions one by one", async 
     }
   }
   // One extra round trip finds which of them still apply.
-  await expectFewReads(deps, meter, sessionPreviews(deps), {
-    longerChains: {
-      "a cluster's session, looked over": 8,
-      "the council's session, looked over": 7,
-    },
-  });
+  await expectFewReads(deps, meter, sessionPreviews(deps));
 });

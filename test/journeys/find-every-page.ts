@@ -9,11 +9,10 @@ import {
 import { routeOf } from "../rehearsal/coverage.ts";
 import type { Visit } from "../rehearsal/explore.ts";
 import { guessPaths } from "../rehearsal/guess-paths.ts";
-import { openWithoutHints } from "../support/open-without-hints.ts";
 
 export async function openPage(url: string, { path, as }: Visit): Promise<BrowserPage> {
   const browser = as === undefined ? createBrowser(url) : await signedInBrowser(url, as);
-  return openWithoutHints(browser, path).catch((cause: unknown) => {
+  return browser.open(path).catch((cause: unknown) => {
     throw new Error(`GET ${path} failed for ${as ?? "anyone"}`, { cause });
   });
 }

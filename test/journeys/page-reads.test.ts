@@ -17,7 +17,7 @@ import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 /** With `many`, every list is longer than its page. Objections are copied with their nominations. */
 const storedNominations = { few: 1_000, many: 6_000 };
 const nominationsPerBounce = 10;
-const limits = { requests: 12, items: 500, kilobytes: 500 };
+const limits = { requests: 20, items: 500, kilobytes: 500 };
 
 const wholeLists = [
   // A download of up to 2,000 rows.

@@ -1,7 +1,7 @@
 import { withdrawNomination } from "../../functions/desk/actions/withdraw-nomination.ts";
 import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { describeNomination } from "../../functions/nominations/achievement-report/describe-nomination.ts";
-import { showNomination } from "../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../functions/tracking/show-dossier.ts";
 import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
 import { collectFiles } from "../../functions/nominations/documents/collect-files.ts";
 import { openFile } from "../../functions/nominations/documents/open-file.ts";
@@ -25,7 +25,7 @@ export const officerRoutes = async (overrides: Partial<Nomination> = {}) => {
   const routes = {
     list: listNominations.bind(undefined, officer),
     start: startNomination.bind(undefined, officer),
-    show: showNomination.bind(undefined, officer),
+    show: showDossier.bind(undefined, officer),
     details: describeNomination.bind(undefined, officer),
     files: collectFiles.bind(undefined, officer),
     file: openFile.bind(undefined, officer),

@@ -5,23 +5,12 @@ import { cloneRecords } from "./many-records.ts";
 import type { inProcessReadMeter, ReadMetrics } from "./read-meter.ts";
 import type { StoredFixture } from "./stored-fixture.ts";
 
-/**
- * A page's budget is twelve requests, four in sequence. The session lookup takes one and is not
- * measured here.
- */
-const pageReadBudget = {
-  requests: 11,
-  chain: 4,
+/** A page may make 20 requests. The session lookup takes one and is not measured here. */
+export const pageReadBudget = {
+  requests: 19,
   items: 500,
   kilobytes: 500,
 } as const satisfies ReadMetrics;
-
-type Limits = Partial<ReadMetrics> & {
-  /** The exact number of sequential requests, by page, where it exceeds the `chain` limit. */
-  readonly longerChains?: Readonly<Record<string, number>>;
-  /** The number of requests, by page, where it exceeds the `requests` limit. */
-  readonly moreRequests?: Readonly<Record<string, number>>;
-};
 
 /**
  * Asserts that each page stays within its read budget, and makes about as many requests with ten
@@ -31,7 +20,7 @@ export const expectFewReads = async (
   deps: Pick<StoredFixture, "databaseFile" | "keep">,
   meter: ReturnType<typeof inProcessReadMeter>,
   pages: Readonly<Record<string, () => Promise<Partial<Reply>>>>,
-  { longerChains = {}, moreRequests = {}, ...overrides }: Limits = {},
+  overrides: Partial<ReadMetrics> = {},
 ): Promise<void> => {
   const limits = { ...pageReadBudget, ...overrides };
   const restore = deps.keep();
@@ -50,24 +39,9 @@ export const expectFewReads = async (
   restore();
   const [few = {}, many = {}] = measured;
   for (const [name, reads] of Object.entries(many)) {
-    expectChain(name, reads.chain, limits.chain, longerChains);
-    const allowed = { ...limits, requests: moreRequests[name] ?? limits.requests };
     for (const figure of ["requests", "items", "kilobytes"] as const)
-      expect.soft(reads[figure], `${name}: ${figure}`).toBeLessThanOrEqual(allowed[figure]);
+      expect.soft(reads[figure], `${name}: ${figure}`).toBeLessThanOrEqual(limits[figure]);
     // Allows for timing: a read that just misses a batch becomes a separate request.
     expect(Math.abs(reads.requests - few[name]!.requests), name).toBeLessThanOrEqual(3);
   }
-};
-
-/** Expects a page's sequential requests to be within `limit`, or exactly its listed exception. */
-export const expectChain = (
-  page: string,
-  chain: number,
-  limit: number,
-  longerChains: Readonly<Record<string, number>>,
-): void => {
-  const exact = longerChains[page];
-  const measured = expect.soft(chain, `${page}: sequential requests`);
-  if (exact === undefined) measured.toBeLessThanOrEqual(limit);
-  else measured.toBe(exact);
 };

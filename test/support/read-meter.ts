@@ -8,25 +8,20 @@ import type { DatabaseInterceptor } from "./embedded-stores.ts";
 /** The database reads that one page made. */
 export type ReadMetrics = {
   readonly requests: number;
-  /** The longest sequence of requests that waited for one another. */
-  readonly chain: number;
   readonly items: number;
   readonly kilobytes: number;
 };
 
-/** One database request. Times are in milliseconds or in batch numbers. */
-type RecordedRequest = { readonly began: number; readonly ended: number; readonly answer: Buffer };
-
-/** Responses are delayed so that concurrent requests measurably overlap. */
+/** Concurrent requests are answered together, so that machine load cannot change how reads are batched. */
 const responseDelayMs = 25;
 
 /** Records database requests while a function runs. */
 const createRecorder = () => {
-  let recording: RecordedRequest[] | undefined;
+  let recording: Buffer[] | undefined;
   return {
     found: () => recording,
     measure: async (run: () => Promise<unknown>): Promise<ReadMetrics> => {
-      const found: RecordedRequest[] = [];
+      const found: Buffer[] = [];
       recording = found;
       await run();
       recording = undefined;
@@ -44,7 +39,6 @@ export const startReadMeter = async (database: string) => {
     const requestBody = await buffer(request);
     const { method, url, headers } = request;
     const requests = found();
-    const began = performance.now();
     const answered = Promise.withResolvers<IncomingMessage>();
     ask(new URL(url ?? "/", database), { method, headers }, answered.resolve)
       .once("error", answered.reject)
@@ -53,58 +47,44 @@ export const startReadMeter = async (database: string) => {
     const answer = await buffer(upstream);
     if (requests) {
       await pause(responseDelayMs);
-      requests.push({ began, ended: performance.now(), answer });
+      requests.push(answer);
     }
     response.writeHead(upstream.statusCode ?? 502, upstream.headers).end(answer);
   });
   return { ...proxy, measure };
 };
 
-/**
- * Measures the reads of stores that call the embedded database in process. Concurrent requests are
- * answered as one batch, so that machine load cannot lengthen a chain.
- */
+/** Measures the reads of stores that call the embedded database in process. */
 export const inProcessReadMeter = () => {
   const { found, measure } = createRecorder();
-  let batchNumber = 0;
   let batch: ReturnType<typeof startBatch> | undefined;
   const startBatch = () => {
     const queued: (() => ReturnType<SendDynamodbRequest>)[] = [];
     const answered = pause(responseDelayMs).then(async () => {
       batch = undefined;
-      batchNumber += 1;
       const answers = queued.map((send) => send());
       await Promise.allSettled(answers);
       return answers;
     });
-    return { asking: queued, answered, number: batchNumber };
+    return { queued, answered };
   };
   const through: DatabaseInterceptor = (database) => async (operation, input) => {
     const requests = found();
     if (!requests) return database(operation, input);
-    const { asking: queued, answered, number } = (batch ??= startBatch());
+    const { queued, answered } = (batch ??= startBatch());
     const index = queued.push(() => database(operation, input)) - 1;
     const answer = await (await answered)[index]!;
-    const bytes = Buffer.from(JSON.stringify(answer.body));
-    requests.push({ began: number, ended: number + 1, answer: bytes });
+    requests.push(Buffer.from(JSON.stringify(answer.body)));
     return answer;
   };
   return { through, measure };
 };
 
-const summariseReads = (requests: readonly RecordedRequest[]): ReadMetrics => {
-  const depths: { readonly ended: number; readonly depth: number }[] = [];
-  for (const { began, ended } of requests.toSorted((a, b) => a.began - b.began)) {
-    const before = depths.filter((a) => a.ended <= began).map(({ depth }) => depth);
-    depths.push({ ended, depth: 1 + Math.max(0, ...before) });
-  }
-  return {
-    requests: requests.length,
-    chain: Math.max(0, ...depths.map(({ depth }) => depth)),
-    items: requests.reduce((sum, { answer }) => sum + countItems(answer), 0),
-    kilobytes: requests.reduce((sum, { answer }) => sum + answer.length, 0) / 1024,
-  };
-};
+const summariseReads = (answers: readonly Buffer[]): ReadMetrics => ({
+  requests: answers.length,
+  items: answers.reduce((sum, answer) => sum + countItems(answer), 0),
+  kilobytes: answers.reduce((sum, answer) => sum + answer.length, 0) / 1024,
+});
 
 /**
  * A query reports its count. In other responses, each item contains its partition key exactly once.

@@ -110,7 +110,6 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     cancelMerger: unsupported,
     listRegulations: () => Promise.resolve([]),
     saveRegulation: unsupported,
-    findLegalChange: () => Promise.resolve(undefined),
     listLegalChanges: () => Promise.resolve([]),
     saveLegalChange: unsupported,
     saveMergerEffects: unsupported,

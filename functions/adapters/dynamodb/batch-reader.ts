@@ -1,11 +1,11 @@
 import { randomInt } from "node:crypto";
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
-import { BatchGetCommand, GetCommand, type DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
 import { createCachedReader } from "../../platform/request-cache.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { callAws } from "../aws-errors.ts";
 import { type ItemKey, isRegistryKey } from "./keys.ts";
+import type { TableClient } from "./table-client.ts";
 
 type Item = Readonly<Record<string, unknown>>;
 
@@ -38,7 +38,7 @@ const toCacheKey = (key: Readonly<Record<string, unknown>>) =>
  * Creates an item reader that deduplicates concurrent reads, batches them into one DynamoDB
  * request, and caches the results for the current request.
  */
-export const createBatchReader = (client: DynamoDBDocumentClient, TableName: string): ReadItem => {
+export const createBatchReader = (client: TableClient, TableName: string): ReadItem => {
   let pendingKeys: ItemKey[] = [];
   let pendingBatch: Promise<ReadonlyMap<string, Item>> | undefined;
 
@@ -56,7 +56,7 @@ export const createBatchReader = (client: DynamoDBDocumentClient, TableName: str
   };
 
   const cached = createCachedReader<Item | undefined>();
-  const cachedRegistry = createCachedReader<Item | undefined>(undefined, "who");
+  const cachedRegistry = createCachedReader<Item | undefined>(undefined, "registry");
   return (key) =>
     (isRegistryKey(key) ? cachedRegistry : cached)(toCacheKey(key), async () => {
       if (!isStorable(key)) return undefined;
@@ -67,15 +67,13 @@ export const createBatchReader = (client: DynamoDBDocumentClient, TableName: str
 };
 
 const fetchItems = async (
-  client: DynamoDBDocumentClient,
+  client: TableClient,
   TableName: string,
   keys: readonly ItemKey[],
 ): Promise<Item[]> => {
   const [Key, ...others] = keys;
   if (Key && others.length === 0) {
-    const response = await callAws(
-      client.send(new GetCommand({ TableName, Key, ConsistentRead: true })),
-    );
+    const response = await callAws(client.get({ TableName, Key, ConsistentRead: true }));
     return response.Item ? [response.Item] : [];
   }
   const items: Item[] = [];
@@ -87,9 +85,7 @@ const fetchItems = async (
       await sleep(randomInt(Math.ceil(backoffMs / 2), backoffMs));
     }
     const RequestItems = { [TableName]: { Keys: unprocessedKeys, ConsistentRead: true } };
-    const { Responses, UnprocessedKeys } = await callAws(
-      client.send(new BatchGetCommand({ RequestItems })),
-    );
+    const { Responses, UnprocessedKeys } = await callAws(client.batchGet({ RequestItems }));
     items.push(...(Responses?.[TableName] ?? []));
     const remaining = UnprocessedKeys?.[TableName]?.Keys ?? [];
     stalls = remaining.length < unprocessedKeys.length ? 0 : stalls + 1;

@@ -1,29 +1,19 @@
-import { ConditionalCheckFailedException, DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import {
-  DynamoDBDocumentClient,
-  GetCommand,
-  PutCommand,
-  QueryCommand,
-  TransactWriteCommand,
-  type QueryCommandOutput,
-  UpdateCommand,
-} from "@aws-sdk/lib-dynamodb";
+import { ConditionalCheckFailedException } from "@aws-sdk/client-dynamodb";
+import type { QueryCommandOutput } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
-import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import { workTable, type IndexName } from "../../../schemas/runtime/tables.ts";
 import type { Page } from "../../ports/paging.ts";
-import { noteItemRead } from "../../platform/read-hints.ts";
-import { invalidateRequestCache, createCachedReader } from "../../platform/request-cache.ts";
+import { createCachedReader } from "../../platform/request-cache.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { callAws } from "../aws-errors.ts";
 import { retryTransaction } from "./ballots/ballot-transaction.ts";
-import { type ItemKey, isRegistryKey } from "./keys.ts";
+import type { ItemKey } from "./keys.ts";
 import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
-import { createBatchReader, type ReadItem } from "./batch-reader.ts";
+import { createBatchReader } from "./batch-reader.ts";
+import { createTableClient } from "./table-client.ts";
 import { createBatchWriter } from "./batch-writer.ts";
 import {
   toTransactItem,
-  getWriteKey,
   asStandaloneWrite,
   type StandaloneWrite,
   mergeUpdates,
@@ -76,17 +66,10 @@ const tableKeyNames = [workTable.partitionKey, workTable.sortKey];
 const getKeySchema = (index: IndexName | undefined) =>
   workTable.indexes.find(({ name }) => name === index) ?? workTable;
 
-/** Creates the client for the main DynamoDB table. The endpoint comes from the environment. */
+/** Creates the client for the main DynamoDB table. */
 export const dynamoWorkTable = (TableName: string) => {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()), {
-    marshallOptions: { removeUndefinedValues: true },
-  });
-  const readItem = createBatchReader(client, TableName);
-  // Only this table's items may be prefetched, because only its writes drop the request's cache.
-  const read: ReadItem = (key) => {
-    noteItemRead(`${key.PK}\n${key.SK}`, () => readItem(key));
-    return readItem(key);
-  };
+  const client = createTableClient();
+  const read = createBatchReader(client, TableName);
   const cachedQuery = createCachedReader<QueryCommandOutput>(({ Items }) => Items?.length ?? 1);
 
   const runQuery = (request: Query, Select?: "COUNT"): Promise<QueryCommandOutput> => {
@@ -147,7 +130,7 @@ export const dynamoWorkTable = (TableName: string) => {
       Limit: limit,
       ExclusiveStartKey: canResume ? start : undefined,
     };
-    return callAws(cachedQuery(JSON.stringify(input), () => client.send(new QueryCommand(input))));
+    return callAws(cachedQuery(JSON.stringify(input), () => client.query(input)));
   };
 
   const query = async <Schema extends z.ZodType>(
@@ -165,8 +148,7 @@ export const dynamoWorkTable = (TableName: string) => {
   /** Returns whether the stored item already has all of the write's values. */
   const isApplied = async (write: StandaloneWrite): Promise<boolean> => {
     const { PK, SK } = "put" in write ? write.put : write.at;
-    const request = new GetCommand({ TableName, Key: { PK, SK }, ConsistentRead: true });
-    const { Item = {} } = await client.send(request);
+    const { Item = {} } = await client.get({ TableName, Key: { PK, SK }, ConsistentRead: true });
     const expected = Object.entries("put" in write ? write.put : write.set);
     return expected.every(([name, value]) => canonicalJson(Item[name]) === canonicalJson(value));
   };
@@ -174,8 +156,8 @@ export const dynamoWorkTable = (TableName: string) => {
   const writeSingle = async (write: StandaloneWrite): Promise<void> => {
     const { Put, Update } = toTransactItem(TableName, write);
     try {
-      if (Put) await client.send(new PutCommand(Put));
-      if (Update) await client.send(new UpdateCommand(Update));
+      if (Put) await client.put(Put);
+      if (Update) await client.update(Update);
     } catch (error) {
       // The SDK retries after a lost response, so the condition may have failed against our own
       // first attempt.
@@ -188,7 +170,7 @@ export const dynamoWorkTable = (TableName: string) => {
   const writeTransaction = createBatchWriter(async (writes) => {
     const TransactItems = mergeUpdates(writes).map((write) => toTransactItem(TableName, write));
     // Transactions that increment the same totals can conflict.
-    await callAws(retryTransaction(() => client.send(new TransactWriteCommand({ TransactItems }))));
+    await callAws(retryTransaction(() => client.transact({ TransactItems })));
   });
 
   return {
@@ -244,13 +226,7 @@ export const dynamoWorkTable = (TableName: string) => {
     /** Applies the writes atomically. Throws `StaleWrite` if a condition fails. */
     write: async (writes: readonly TableWrite[]): Promise<void> => {
       const standalone = asStandaloneWrite(writes);
-      try {
-        await (standalone ? callAws(writeSingle(standalone)) : writeTransaction(writes));
-      } catch (error) {
-        invalidateRequestCache();
-        throw error;
-      }
-      invalidateRequestCache(writes.some((write) => isRegistryKey(getWriteKey(write))));
+      await (standalone ? callAws(writeSingle(standalone)) : writeTransaction(writes));
     },
   };
 };

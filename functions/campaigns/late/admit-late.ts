@@ -27,7 +27,10 @@ type AdmitLateDeps = DepsFrom<typeof dependencies>;
  * Handles the page on which the desk lets a unit register after the deadline. A reason is required;
  * if the unit was already admitted, the first reason is kept.
  */
-export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest): Promise<Reply> {
+export async function admitLate(
+  deps: AdmitLateDeps,
+  request: SignedInRequest<{ campaign: string }>,
+): Promise<Reply> {
   const { pageContext, viewer, params, query, form } = request;
   const { registry, clock } = deps;
   const fields = request.method === "POST" ? form : query;
@@ -38,7 +41,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest): 
     searchUnits(deps, search, where),
   ]);
   const { found } = searchResult;
-  const year = years.find(({ id }) => id === params["campaign"]);
+  const year = years.find(({ id }) => id === params.campaign);
   if (!year) throw new NotFound("Campaign year was not found");
   return serveForm(request, {
     form: lateAdmissionForm(pageContext.language, found),

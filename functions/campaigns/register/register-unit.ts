@@ -15,16 +15,16 @@ const dependencies = [providers.clock, providers.registry];
  */
 export async function registerUnit(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ unit: string; campaign: string }>,
 ): Promise<Reply> {
   const { viewer, params } = request;
   const { registry } = deps;
-  const id = params["unit"] ?? "";
+  const id = params.unit;
   const [years, unit] = await Promise.all([
     registry.listCampaignYears(),
     registry.findOrganisation(id),
   ]);
-  const year = years.find((candidate) => candidate.id === params["campaign"]);
+  const year = years.find((candidate) => candidate.id === params.campaign);
   const seat = findViewerSeat(viewer, ["officer", "cluster-voter"], id);
   if (!year || !unit || !seat)
     throw new NotFound(

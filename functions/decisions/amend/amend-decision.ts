@@ -31,7 +31,10 @@ import { respellAwardees } from "./respell-awardees.ts";
 import { withoutAcademicTitles } from "../../platform/pure/people/academic-titles.ts";
 import { signingSeat } from "../sign/signature-work.rules.ts";
 
-type AmendRequest = Pick<AuthorisedRequest, "pageContext" | "params" | "method" | "form">;
+type AmendRequest = Pick<
+  AuthorisedRequest<{ id: string; act: string }>,
+  "pageContext" | "params" | "method" | "form"
+>;
 
 const dependencies = [
   providers.clock,
@@ -51,8 +54,8 @@ export async function amendDecision(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, params, method, form }: AmendRequest,
 ): Promise<Reply> {
-  const decision = await loadDecision(deps, params["id"]);
-  const act = AmendingAct.safeParse(params["act"]);
+  const decision = await loadDecision(deps, params.id);
+  const act = AmendingAct.safeParse(params.act);
   if (!act.success) throw new NotFound("The URL does not name a valid kind of amendment");
   const decisionPath = routes.decision(decision.id);
   if (method === "GET") {
@@ -158,7 +161,7 @@ const findProvisionCitation = (act: AmendingAct, day: LocalDate): string | undef
 /** The acts `merit` and `spelling` edit a draft; every other act amends an issued decision. */
 function routeByAct(
   deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ id: string; act: string }>,
 ): Promise<Reply> {
   const { act } = request.params;
   if (act === "spelling") return respellAwardees(deps, request);

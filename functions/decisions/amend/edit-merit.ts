@@ -17,11 +17,11 @@ import { EditMeritPage, meritForm } from "./edit-merit.page.tsx";
  */
 export function editMerit(
   deps: Pick<Deps, "clock" | "decisions">,
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
   return retryOnConflict(async () => {
     const { pageContext, seat, params, method, form, query } = request;
-    const decision = await loadDecision(deps, params["id"]);
+    const decision = await loadDecision(deps, params.id);
     const awardee = findAwardee(decision, query.get("nomination"));
     const stored = awardee.merit ?? "";
     const definition = meritForm(pageContext.language, awardee.nominee.kind);

@@ -23,11 +23,11 @@ import {
  */
 export function respellAwardees(
   deps: Pick<Deps, "clock" | "decisions" | "registry">,
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
   return retryOnConflict(async () => {
     const { pageContext, seat, params } = request;
-    const decision = await loadDecision(deps, params["id"]);
+    const decision = await loadDecision(deps, params.id);
     const decisionPath = routes.decision(decision.id);
     const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
     const lines = currentAwardeeLines(decision, await deps.registry.findOrganisations(ids));

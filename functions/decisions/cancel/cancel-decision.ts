@@ -15,7 +15,10 @@ import {
   cancelDecisionForm,
 } from "./cancel-decision.page.tsx";
 
-type CancelRequest = Pick<AuthorisedRequest, "pageContext" | "seat" | "params" | "method" | "form">;
+type CancelRequest = Pick<
+  AuthorisedRequest<{ id: string }>,
+  "pageContext" | "seat" | "params" | "method" | "form"
+>;
 
 const dependencies = [providers.clock, providers.decisions, providers.executions, providers.links];
 
@@ -28,7 +31,7 @@ async function cancelDecision(
   request: CancelRequest,
 ): Promise<Reply> {
   const { pageContext, seat, params } = request;
-  const decision = await loadDecision(deps, params["id"]);
+  const decision = await loadDecision(deps, params.id);
   const cancelled = `${routes.decision(decision.id)}?said=cancelled`;
   if (decision.state === "cancelled") return seeOther(cancelled);
   const definition = cancelDecisionForm(pageContext.language);

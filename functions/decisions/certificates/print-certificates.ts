@@ -12,7 +12,7 @@ import { pdfReply, type Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../../nominations/dossier/find-nomination.ts";
 import { loadCertificates } from "./load-certificates.ts";
 
-type PrintRequest = Pick<SignedInRequest, "viewer" | "params" | "pageContext">;
+type PrintRequest = Pick<SignedInRequest<{ id: string }>, "viewer" | "params" | "pageContext">;
 
 const dependencies = [
   providers.archive,
@@ -33,7 +33,7 @@ export async function printCertificates(
   { viewer, params, pageContext }: PrintRequest,
 ): Promise<Reply> {
   const nomination = pagePathname(pageContext).startsWith(routes.nominations())
-    ? await loadReadableNomination(deps, viewer, params["id"])
+    ? await loadReadableNomination(deps, viewer, params.id)
     : undefined;
   if (!nomination && !findDeskSeat(viewer))
     throw new Forbidden("Only the desk may print all certificates of a decision");
@@ -41,7 +41,7 @@ export async function printCertificates(
     throw new NotFound(
       `Nomination ${nomination.id} has no certificate because it did not end in a decision`,
     );
-  const decisionId = nomination ? nomination.decisionId : Id.safeParse(params["id"]).data;
+  const decisionId = nomination ? nomination.decisionId : Id.safeParse(params.id).data;
   const certificates = await loadCertificates(deps, {
     decisionId,
     only: nomination?.id,

@@ -30,9 +30,9 @@ const dependencies = [
  */
 export async function remindSigner(
   deps: DepsFrom<typeof dependencies>,
-  { params, form }: Pick<SignedInRequest, "params" | "form">,
+  { params, form }: Pick<SignedInRequest<{ id: string }>, "params" | "form">,
 ): Promise<Reply> {
-  const decision = await loadDecision(deps, params["id"]);
+  const decision = await loadDecision(deps, params.id);
   const redirectWith = (notice: ReminderRefusal | "reminded") =>
     seeOther(`${routes.decision(decision.id)}?said=${notice}`);
   const { version } = decision;

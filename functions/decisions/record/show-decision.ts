@@ -17,7 +17,10 @@ import { loadFrozenAwardees } from "./listed-nominations.ts";
 import { DecisionPage, type DecisionNotice } from "./decision.page.tsx";
 import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
 
-type ShowDecisionRequest = Pick<SignedInRequest, "pageContext" | "params" | "query">;
+type ShowDecisionRequest = Pick<
+  SignedInRequest<{ id: string }>,
+  "pageContext" | "params" | "query"
+>;
 
 const dependencies = [
   providers.clock,
@@ -34,7 +37,7 @@ export async function showDecision(
   deps: ShowDecisionDeps,
   { pageContext, params, query }: ShowDecisionRequest,
 ): Promise<Reply> {
-  const decision = await loadDecision(deps, params["id"]);
+  const decision = await loadDecision(deps, params.id);
   const [season, organisations, { eligible, conflictingNames }, mails, frozen] =
     await loadRelatedData(deps, decision);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
@@ -87,6 +90,5 @@ const notices: readonly DecisionNotice[] = [
 export const handler = page({
   name: "show-decision",
   for: audiences.desk,
-  prefetch: ({ params: { id = "" } }) => providers.decisions.get().find(id),
   run: inject(dependencies, showDecision),
 });

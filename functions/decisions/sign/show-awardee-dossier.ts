@@ -17,7 +17,10 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { AwardeeDossierPage } from "./awardee-dossier.page.tsx";
 
-type LinkRequest = Pick<PageRequest, "params" | "pageContext" | "query"> & {
+type LinkRequest = Pick<
+  PageRequest<{ id: string; file?: string }>,
+  "params" | "pageContext" | "query"
+> & {
   readonly token: string;
 };
 
@@ -42,13 +45,13 @@ export async function showAwardeeDossier(
   const resolved = await resolveLink(deps, token, "sign");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const decision = await deps.decisions.find(resolved.link.subjectId);
-  const awardee = decision?.awardees.find(({ nominationId }) => nominationId === params["id"]);
+  const awardee = decision?.awardees.find(({ nominationId }) => nominationId === params.id);
   const nomination = awardee && (await deps.nominations.find(awardee.nominationId));
   if (!awardee || !nomination)
     throw new NotFound(`The requested awardee is not in decision ${resolved.link.subjectId}`);
   const { id, dossierVersion, nominee, provinceSubmission } = nomination;
   const open = fileOpenerFor(deps, request);
-  const submissionFile = parseSubmissionFileName(params["file"]);
+  const submissionFile = parseSubmissionFileName(params.file);
   if (submissionFile)
     return redirectToSubmissionFile(deps, provinceSubmission, submissionFile, open);
   const [dossier, allFiles] = await Promise.all([
@@ -56,8 +59,8 @@ export async function showAwardeeDossier(
     deps.nominations.listFiles(id),
   ]);
   const files = dossier ? filesOfVersion(dossier, allFiles) : [];
-  if (params["file"] !== undefined)
-    return redirectToSubmittedFile(deps, dossier, files, params["file"], open);
+  if (params.file !== undefined)
+    return redirectToSubmittedFile(deps, dossier, files, params.file, open);
   const [histories, events] = await Promise.all([
     loadAwardHistories(deps, [{ nominationId: id, ...nominee }]),
     deps.nominations.listEvents(id),

@@ -33,9 +33,9 @@ const dependencies = [
  */
 export async function showAwards(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, params }: Pick<PageRequest, "pageContext" | "params">,
+  { pageContext, params }: Pick<PageRequest<{ unit: string }>, "pageContext" | "params">,
 ): Promise<Reply> {
-  const id = Slug.safeParse(params["unit"]);
+  const id = Slug.safeParse(params.unit);
   const lineage = id.success
     ? organisationLineage(id.data, await loadLineages(deps, [id.data]))
     : [];

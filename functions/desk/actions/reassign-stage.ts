@@ -21,10 +21,10 @@ import { nominationFormId, canReassignStage } from "../../nominations/stages/des
  */
 export async function reassignStage(
   deps: Parameters<typeof reassignReview>[0],
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
   const { pageContext, seat, method, params, form } = request;
-  const nomination = await deps.nominations.find(params["id"] ?? "");
+  const nomination = await deps.nominations.find(params.id);
   if (!nomination) throw new NotFound("The nomination named in the URL was not found");
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   const isCurrent = method === "GET" || form.get("form") === nominationFormId(nomination);
@@ -59,7 +59,6 @@ export async function reassignStage(
 export const handler = page({
   name: "reassign-stage",
   for: audiences.desk,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(
     [
       providers.clock,

@@ -11,9 +11,9 @@ import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts
 /** Handles the desk's remind button: emails a nomination's holder, once a day and within the limit. */
 export async function remindHolder(
   deps: Parameters<typeof sendReminders>[0],
-  { seat, params, form }: AuthorisedRequest,
+  { seat, params, form }: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
-  const nomination = await deps.nominations.find(params["id"] ?? "");
+  const nomination = await deps.nominations.find(params.id);
   if (!nomination) throw new NotFound("The nomination named in the URL was not found");
   const { count, earlier, unheld, hasReachedLimit } = await sendReminders(
     deps,

@@ -35,9 +35,9 @@ const dependencies = [
 /** Shows the withdrawal confirmation on GET and withdraws the nomination on POST. */
 export async function withdrawNomination(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params, method, pageContext }: SignedInRequest,
+  { viewer, params, method, pageContext }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
-  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params["id"]);
+  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   // A person drafting on a cooperative's behalf may discard the draft, but only an officer may
   // withdraw a submitted nomination.
   if (seat.role !== "officer" && nomination.state !== "draft")
@@ -201,6 +201,5 @@ const closeAsWithdrawn = (nomination: Nomination, at: Instant): Nomination => {
 export const handler = page({
   name: "withdraw-nomination",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, withdrawNomination),
 });

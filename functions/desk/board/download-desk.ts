@@ -49,8 +49,6 @@ export async function downloadDesk(
       deps.mailRecords.listUndelivered(now),
       deps.sessions.listUnfinished("national"),
       deps.registry.listSeasons(),
-      // Prefetch: building the rows reads these from the request cache.
-      deps.registry.listNonOfficerSeats(toLocalDate(now)),
     ]);
     rows.push(
       ...(await loadRowsWithStalls(deps, batch.items, {

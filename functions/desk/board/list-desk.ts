@@ -25,8 +25,6 @@ export async function listDesk(
   const [found, { undelivered }] = await Promise.all([
     loadOpenNominations(deps, filter, cursor),
     deps.mailRecords.listLatestUndelivered(now),
-    // Prefetch: building the rows reads these from the request cache.
-    deps.registry.listNonOfficerSeats(toLocalDate(now)),
   ]);
   // This list shows no stalls, so it does not matter whether a session is running.
   const rows = await buildDeskRows(deps, found.items, { undelivered, sessions: [] });

@@ -10,7 +10,6 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { listUnreachedNames } from "../../votes/turnout/unreached.rules.ts";
 import { loadRecordedRows, loadRowsWithStalls } from "./alerts/stalled-rows.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
 import { loadOpenNominations } from "./list-desk.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
@@ -74,7 +73,7 @@ export async function showDesk(
   ] = await Promise.all([
     showsOverview ? deps.stalls.listBySeverity(maxStalled, stalledCursor) : undefined,
     loadOpenNominations(deps, filter, cursor),
-    withRecentReads(deps.clock, deps.registry.listSeasons),
+    deps.registry.listSeasons(),
     deps.sessions.listUnfinished("national"),
     showsOverview
       ? deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("decisions") ?? undefined)

@@ -12,7 +12,6 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { numberMessages } from "../../platform/messages/numbers.messages.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeDraft, listFilesIfAny, refuseSealed } from "../dossier/change-draft.ts";
 import { editableFields, isEditable } from "../dossier/editing.rules.ts";
@@ -67,12 +66,12 @@ type DescribeDeps = DepsFrom<typeof dependencies>;
  */
 export async function describeNomination(
   deps: DescribeDeps,
-  request: SignedInRequest,
+  request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(
     deps,
     request.viewer,
-    request.params["id"],
+    request.params.id,
   );
   const spec = await loadPartSpec(deps, request, nomination);
   if (!isEditable(nomination))
@@ -87,15 +86,10 @@ const loadPartSpec = async (
   { method, form, query, pageContext }: SignedInRequest,
   { award, nominee, ownerId, seasonId }: Nomination,
 ): Promise<PartSpec> => {
-  // They only select the questions. Submitting reads them afresh.
-  const [season, owner] = await withRecentReads(clock, () =>
-    Promise.all([
-      registry.findSeason(seasonId),
-      registry.findOrganisation(ownerId),
-      // Prefetched for the check of citations.
-      registry.listLegalChanges(),
-    ]),
-  );
+  const [season, owner] = await Promise.all([
+    registry.findSeason(seasonId),
+    registry.findOrganisation(ownerId),
+  ]);
   if (!season || !owner)
     throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
   const outline = getReportOutline(award, nominee.kind, owner.kind);
@@ -232,7 +226,7 @@ const showForm = async (
         { ...formInput, report: answers },
         toLocalDate(deps.clock.now()),
         outline,
-        await withRecentReads(deps.clock, deps.registry.listLegalChanges),
+        await deps.registry.listLegalChanges(),
       ),
       registryAwards,
     },
@@ -243,6 +237,5 @@ const showForm = async (
 export const handler = page({
   name: "describe-nomination",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, describeNomination),
 });

@@ -1,7 +1,6 @@
 import type { ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findDoubts } from "./doubts.rules.ts";
 
@@ -15,7 +14,7 @@ export const hasNewDoubt = async (
   outline: ReportOutline,
 ): Promise<boolean> => {
   const day = toLocalDate(clock.now());
-  const legalChanges = await withRecentReads(clock, registry.listLegalChanges);
+  const legalChanges = await registry.listLegalChanges();
   const listDoubts = (nomination: Nomination) =>
     findDoubts(nomination, day, outline, legalChanges).map((doubt) => JSON.stringify(doubt));
   const known = new Set(listDoubts(before));

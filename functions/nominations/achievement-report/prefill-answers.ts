@@ -2,7 +2,6 @@ import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadPastAwards } from "../eligibility/past-awards.ts";
 import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
@@ -30,14 +29,11 @@ export const loadPrefilledAnswers = async (
 };
 
 export async function loadRegistryAwardLines(
-  { clock, earlierAwards, registry }: Pick<Deps, "clock" | "earlierAwards" | "registry">,
+  { earlierAwards, registry }: Pick<Deps, "earlierAwards" | "registry">,
   { nominee }: Nomination,
 ): Promise<RegistryAwardLines> {
-  // The unit's names are only displayed. Its awards are read fresh: the user may have just added one.
-  const findOrganisations = (ids: readonly string[]) =>
-    withRecentReads(clock, () => registry.findOrganisations(ids));
   const [confirmed, entries] = await Promise.all([
-    loadPastAwards({ registry: { ...registry, findOrganisations } }, nominee),
+    loadPastAwards({ registry }, nominee),
     earlierAwards.listByOrganisation(nominee.organisationId),
   ]);
   const open = entries.filter(({ state }) => state === "draft" || state === "waiting");

@@ -34,12 +34,12 @@ const dependencies = [
  */
 export async function collectFiles(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(
     deps,
     request.viewer,
-    request.params["id"],
+    request.params.id,
   );
   if (!isEditable(nomination)) return seeOther(`${routes.nomination(nomination.id)}?said=sealed`);
   return request.method === "POST"
@@ -101,6 +101,5 @@ const showFiles = async (
 export const handler = page({
   name: "collect-files",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, collectFiles),
 });

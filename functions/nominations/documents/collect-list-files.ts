@@ -16,9 +16,9 @@ const dependencies = [providers.files, providers.peopleLists, providers.publicUr
 /** Shows and edits the documents shared by a whole people list, until the list is submitted. */
 export async function collectListFiles(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ list: string }>,
 ): Promise<Reply> {
-  const { list } = await loadOwnPeopleList(deps, request.viewer, request.params["list"]);
+  const { list } = await loadOwnPeopleList(deps, request.viewer, request.params.list);
   const listUrl = routes.peopleList(list.id);
   if (list.state === "submitted") return seeOther(listUrl);
   const files = await deps.peopleLists.listFiles(list.id);

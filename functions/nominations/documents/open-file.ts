@@ -24,17 +24,17 @@ const dependencies = [
  */
 export async function openFile(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params, query }: SignedInRequest,
+  { viewer, params, query }: SignedInRequest<{ id: string; file: string }>,
 ): Promise<Reply> {
-  const nomination = await loadReadableNomination(deps, viewer, params["id"]);
-  const submissionFile = parseSubmissionFileName(params["file"]);
+  const nomination = await loadReadableNomination(deps, viewer, params.id);
+  const submissionFile = parseSubmissionFileName(params.file);
   if (submissionFile)
     return redirectToSubmissionFile(deps, nomination.provinceSubmission, submissionFile);
   const allFiles = await deps.nominations.listFiles(nomination.id);
   const files = allFiles
     .filter((file) => file.state === "accepted")
     .map((file) => asRequested(file, query));
-  const file = files.find(({ id }) => id === params["file"]);
+  const file = files.find(({ id }) => id === params.file);
   if (!file) throw new NotFound(`The requested file was not found in nomination ${nomination.id}`);
   for (let number = nomination.dossierVersion; number > 0; number -= 1) {
     const dossier = await deps.nominations.findDossier(nomination.id, number);
@@ -48,6 +48,5 @@ export async function openFile(
 export const handler = page({
   name: "open-file",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, openFile),
 });

@@ -13,11 +13,11 @@ const dependencies = [providers.files, providers.peopleLists];
 /** Redirects to the exact checked object version of a people list's shared document. */
 async function openListFile(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params, query }: SignedInRequest,
+  { viewer, params, query }: SignedInRequest<{ list: string; file: string }>,
 ): Promise<Reply> {
-  const { list } = await loadOwnPeopleList(deps, viewer, params["list"]);
+  const { list } = await loadOwnPeopleList(deps, viewer, params.list);
   const listFiles = await deps.peopleLists.listFiles(list.id);
-  const file = listFiles.find(({ id }) => id === params["file"]);
+  const file = listFiles.find(({ id }) => id === params.file);
   if (file?.state !== "accepted")
     throw new NotFound(`The requested file was not found in people list ${list.id}`);
   return fileReply(asRequested(file, query), await deps.files.createViewUrl(file));

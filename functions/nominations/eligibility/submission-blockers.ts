@@ -2,7 +2,6 @@ import type { NominationSummary, Nomination } from "../../../schemas/nominations
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Registry } from "../../ports/registry/registry.ts";
 import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
@@ -69,15 +68,6 @@ export const loadSubmissionBlockers = async (
     ],
   };
 };
-
-/** Reads the campaign fresh, in one batch with its season. The recent season supplies only its id. */
-export async function prefetchCampaign(
-  { clock, registry }: Pick<Deps, "clock" | "registry">,
-  { seasonId }: Nomination,
-): Promise<void> {
-  const season = await withRecentReads(clock, () => registry.findSeason(seasonId));
-  if (season) await registry.findSeasonCampaign(season);
-}
 
 export const loadSeasonAndOwner = async (registry: Registry, { seasonId, ownerId }: Nomination) => {
   const [season, owner] = await Promise.all([

@@ -20,9 +20,9 @@ import { NominatePeoplePage, PeopleListProgressPage } from "./nominate-people.pa
  */
 export async function nominatePeople(
   deps: PeopleListDeps,
-  { pageContext, viewer, method, params, path }: SignedInRequest,
+  { pageContext, viewer, method, params, path }: SignedInRequest<{ list: string }>,
 ): Promise<Reply> {
-  const { list, seat } = await loadOwnPeopleList(deps, viewer, params["list"]);
+  const { list, seat } = await loadOwnPeopleList(deps, viewer, params.list);
   const [season, owner, people, files] = await Promise.all([
     deps.registry.findSeason(list.seasonId),
     deps.registry.findOrganisation(list.ownerId),

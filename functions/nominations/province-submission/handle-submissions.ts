@@ -29,6 +29,6 @@ export function handleSubmissions(
   deps: DepsFrom<typeof submissionProviders>,
   request: SenderRequest,
 ): Promise<Reply> {
-  if (request.params["id"] !== undefined) return issueSubmission(deps, request);
+  if (request.params.id !== undefined) return issueSubmission(deps, request);
   return (request.query.has("commend") ? commendByList : prepareSubmission)(deps, request);
 }

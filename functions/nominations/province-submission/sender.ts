@@ -15,7 +15,7 @@ export type SenderSeat = Seat & Pick<Extract<Actor, { kind: "person" }>, "person
 
 /** A request by someone who sends an alliance's submissions, through an emailed link or signed in. */
 export type SenderRequest = Pick<
-  PageRequest,
+  PageRequest<{ id?: string }>,
   "form" | "method" | "pageContext" | "params" | "query" | "readUpload"
 > & {
   readonly seats: readonly SenderSeat[];
@@ -53,7 +53,7 @@ export async function loadOwnSubmission(
   deps: Pick<Deps, "registry" | "submissions">,
   { params, seats }: Pick<SenderRequest, "params" | "seats">,
 ): Promise<{ readonly submission: ProvinceSubmission; readonly seat: SenderSeat }> {
-  const id = Id.safeParse(params["id"]).data;
+  const id = Id.safeParse(params.id).data;
   const submission = id === undefined ? undefined : await deps.submissions.find(id);
   const findSeatAt = (allianceId?: string) =>
     seats.find(({ organisationId }) => organisationId === allianceId);

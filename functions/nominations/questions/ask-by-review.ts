@@ -5,7 +5,11 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLinkToReview, reviewAddressFromParams } from "../review/resolve-review-link.ts";
+import {
+  resolveLinkToReview,
+  type ReviewParams,
+  reviewAddressFromParams,
+} from "../review/resolve-review-link.ts";
 import { loadRecusalCheck } from "../stages/recusals.ts";
 import { outdatedLinkReason } from "../stages/waiting.rules.ts";
 import { askUnitOrOffice } from "./ask-office.ts";
@@ -26,7 +30,10 @@ const dependencies = [
  */
 export async function askByReview(
   deps: DepsFrom<typeof dependencies>,
-  request: Pick<PageRequest, "form" | "pageContext" | "method" | "params" | "query"> & {
+  request: Pick<
+    PageRequest<ReviewParams>,
+    "form" | "pageContext" | "method" | "params" | "query"
+  > & {
     readonly token: string;
   },
 ): Promise<Reply> {

@@ -25,10 +25,10 @@ const dependencies = [
  */
 export async function handleQuestionsPage(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { viewer, params } = request;
-  const nomination = await loadReadableNomination(deps, viewer, params["id"]);
+  const nomination = await loadReadableNomination(deps, viewer, params.id);
   const { person } = viewer;
   const officer = findOwnerSeat(viewer, nomination);
   if (officer) return handleUnitAnswer(deps, request, nomination, { person, seat: officer });
@@ -47,6 +47,5 @@ export async function handleQuestionsPage(
 export const handler = page({
   name: "handle-questions-page",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, handleQuestionsPage),
 });

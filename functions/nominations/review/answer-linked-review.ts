@@ -1,6 +1,5 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import * as providers from "../../adapters/providers.ts";
-import { inject } from "../../platform/inject.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
@@ -8,7 +7,7 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { resolveReviewerLink } from "./resolve-review-link.ts";
 import { reviewPathOfLink } from "../stages/waiting.rules.ts";
 import { AnswerRefusedPage } from "./answer-refused.page.tsx";
-import { reviewDossier } from "./review-dossier.ts";
+import { reviewDossier, reviewProviders } from "./serve-review.ts";
 
 /**
  * Records an answer posted to the link itself, as clients of the first release do. It applies to
@@ -16,7 +15,7 @@ import { reviewDossier } from "./review-dossier.ts";
  * request must not approve a dossier that the reviewer has not seen.
  */
 export async function answerLinkedReview(
-  deps: Parameters<typeof reviewDossier>[0],
+  deps: DepsFrom<typeof reviewProviders>,
   request: PageRequest & { readonly token: string },
 ): Promise<Reply> {
   const link = await deps.links.find(request.token);
@@ -42,16 +41,5 @@ export async function answerLinkedReview(
 export const handler = page({
   name: "answer-linked-review",
   for: "link",
-  run: inject(
-    [
-      providers.clock,
-      providers.executions,
-      providers.links,
-      providers.mailer,
-      providers.nominations,
-      providers.publicUrl,
-      providers.registry,
-    ],
-    answerLinkedReview,
-  ),
+  run: inject(reviewProviders, answerLinkedReview),
 });

@@ -1,6 +1,5 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { extractConsultations } from "../questions/offices.rules.ts";
 import { findDoubts } from "../achievement-report/doubts.rules.ts";
@@ -28,13 +27,13 @@ export async function loadReviewContent(
   const [{ dossier, files }, events, shown] = await Promise.all([
     loadLinkedDossier(deps, { link, nomination }),
     deps.nominations.listEvents(nomination.id),
-    withRecentReads(clock, () => loadRegistryFacts(deps, { link, nomination, stage })),
+    loadRegistryFacts(deps, { link, nomination, stage }),
   ]);
   if (!dossier) return undefined;
   const { season, person, body, owner, pledge, history } = shown;
   const citesLaw = extractCitations(`${dossier.achievements}\n${dossier.earlierAwards}`).length > 0;
   const [legalChanges, resubmission] = await Promise.all([
-    citesLaw ? withRecentReads(clock, registry.listLegalChanges) : [],
+    citesLaw ? registry.listLegalChanges() : [],
     loadResubmission(deps, dossier, events),
   ]);
   return {

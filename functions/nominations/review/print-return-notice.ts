@@ -21,10 +21,14 @@ const dependencies = [providers.nominations, providers.drawLetter, providers.reg
 /** Generates the PDF notice for one return of a dossier, on demand from the stored records. */
 export async function printReturnNotice(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params, pageContext }: Pick<SignedInRequest, "viewer" | "params" | "pageContext">,
+  {
+    viewer,
+    params,
+    pageContext,
+  }: Pick<SignedInRequest<{ id: string; visit: string }>, "viewer" | "params" | "pageContext">,
 ): Promise<Reply> {
-  const nomination = await loadReadableNomination(deps, viewer, params["id"]);
-  const stageSeq = /^\d{1,3}$/.test(params["visit"] ?? "") ? Number(params["visit"]) : 0;
+  const nomination = await loadReadableNomination(deps, viewer, params.id);
+  const stageSeq = /^\d{1,3}$/.test(params.visit) ? Number(params.visit) : 0;
   const notice = await loadReturnNotice(
     deps,
     nomination,
@@ -100,6 +104,5 @@ const loadReviewerName = async (
 export const handler = page({
   name: "print-return-notice",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, printReturnNotice),
 });

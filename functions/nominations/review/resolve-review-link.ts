@@ -22,9 +22,11 @@ export type ReviewAddress = {
   readonly seen: string | undefined;
 };
 
+export type ReviewParams = { readonly nomination: string; readonly seen: string };
+
 export const reviewAddressFromParams = (
   token: string,
-  { nomination, seen }: Readonly<Record<string, string>>,
+  { nomination, seen }: ReviewParams,
 ): ReviewAddress => ({ token, nominationId: nomination, seen });
 
 /**

@@ -29,7 +29,7 @@ export async function openScoredFile(
     query,
     params,
     pageContext,
-  }: Pick<PageRequest, "pageContext" | "params" | "query"> & {
+  }: Pick<PageRequest<{ file: string }>, "pageContext" | "params" | "query"> & {
     readonly token: string;
   },
 ): Promise<Reply> {
@@ -45,7 +45,7 @@ export async function openScoredFile(
       file.state === "accepted" && dossier?.fileIds.includes(file.id) === true,
   );
   const open = fileOpenerFor(deps, { query, pageContext });
-  return redirectToSubmittedFile(deps, dossier, versionFiles, params["file"], open);
+  return redirectToSubmittedFile(deps, dossier, versionFiles, params.file, open);
 }
 
 export const handler = page({

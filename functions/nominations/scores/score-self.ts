@@ -29,10 +29,10 @@ const dependencies = [providers.clock, providers.nominations, providers.registry
  */
 export async function scoreSelf(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, params, method, form } = request;
-  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params["id"]);
+  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   const nominationUrl = routes.nomination(nomination.id);
   const [scale, files] = await Promise.all([
     loadScoringScale(deps, nomination),
@@ -115,6 +115,5 @@ export async function scoreSelf(
 export const handler = page({
   name: "score-self",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, scoreSelf),
 });

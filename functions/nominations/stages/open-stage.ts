@@ -4,7 +4,6 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { reportHandledError } from "../../platform/report-failure.ts";
 import { dueAfterWorkingDays, extendedDueDate } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -36,14 +35,9 @@ export async function openStage(
   deps: DepsFrom<typeof dependencies>,
   input: OpenStageInput,
 ): Promise<TaskTokenStepOutput> {
-  const [wait] = await Promise.all([
-    parkTaskToken(deps, input, (nomination, stage) => planStage(deps, nomination, stage)),
-    // Prefetched with the nomination, because the national Alliance holds most stages.
-    // A failure must not end the step while its write is under way; the later read repeats it.
-    deps.registry.listSeatsByOrganisation(nationalAllianceId).catch((error: unknown) => {
-      reportHandledError(error, "Prefetch seats");
-    }),
-  ]);
+  const wait = await parkTaskToken(deps, input, (nomination, stage) =>
+    planStage(deps, nomination, stage),
+  );
   if (!wait.parked) return { parked: false };
   const { nomination, stage } = wait;
   const mails = await Promise.all([

@@ -12,7 +12,6 @@ import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Registry } from "../../ports/registry/registry.ts";
 import { ChooseAwardPage } from "./choose-award.page.tsx";
@@ -36,12 +35,10 @@ export const chooseAward = async (
   const [organisations, national, legalChanges] = await Promise.all([
     loadOwners(registry, seats, unit),
     registry.listSeasons(),
-    withRecentReads(clock, registry.listLegalChanges),
-    // Prefetched for the pledge lookup.
-    registry.listCampaignYears(),
+    registry.listLegalChanges(),
   ]);
   const [owners, campaigns] = await Promise.all([
-    withRecentReads(clock, () => placeOwners(deps, organisations)),
+    placeOwners(deps, organisations),
     registry.findCampaignsForSeasons(national),
   ]);
   const allianceIds = new Set(owners.flatMap(({ allianceId }) => allianceId ?? []));

@@ -1,13 +1,11 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination, Nominee } from "../../../schemas/nominations/nomination.ts";
-import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { loadSeasonNominations, loadSubmittedAwards } from "../dossier/season-nominations.ts";
@@ -69,7 +67,7 @@ export async function createDraftNomination(
       deps.registry.findSeasonCampaign(season),
       findPledgeObstacles(deps, { season, award, owner }),
       findResponsibleAlliance(deps, owner),
-      loadCurrentLegalChanges(deps),
+      deps.registry.listLegalChanges(),
     ]);
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
   const identity: NomineeIdentity = isPerson
@@ -127,17 +125,4 @@ export async function createDraftNomination(
     }
     throw error;
   }
-}
-
-/**
- * Edits of the legal register are numbered and never change, so a recent list is complete unless
- * the next number exists. Unlike the query, that read joins the batch that is sent anyway.
- */
-async function loadCurrentLegalChanges({
-  clock,
-  registry,
-}: Pick<Deps, "clock" | "registry">): Promise<readonly LegalChange[]> {
-  const recent = await withRecentReads(clock, registry.listLegalChanges);
-  const next = await registry.findLegalChange(recent.length + 1);
-  return next ? registry.listLegalChanges() : recent;
 }

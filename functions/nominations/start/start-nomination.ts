@@ -13,7 +13,6 @@ import type { Viewer } from "../../platform/pure/page-context.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { findAllianceManagerSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
@@ -76,7 +75,7 @@ const showForm = async (
     loadOwners(deps.registry, seats, unit).then((owners) =>
       requireOfferedOwners(deps, { season, award }, owners),
     ),
-    withRecentReads(deps.clock, deps.registry.listLegalChanges),
+    deps.registry.listLegalChanges(),
   ]);
   return htmlReply(
     pageContext,
@@ -213,10 +212,5 @@ const requireWriterSeat = async (
 export const handler = page({
   name: "start-nomination",
   for: audiences.dossierAuthors,
-  usesReadHints: true,
-  prefetch: async ({ form, query }) => {
-    const seasonId = form.get("season") ?? query.get("season");
-    return seasonId === null ? undefined : providers.registry.get().findSeason(seasonId);
-  },
   run: inject(dependencies, startNomination),
 });

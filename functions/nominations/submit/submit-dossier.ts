@@ -3,7 +3,6 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { NominationSummary, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
@@ -19,11 +18,7 @@ import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { buildSubmissionReceipts } from "../dossier/recipients.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
 import { buildSubmission } from "./submission.rules.ts";
-import {
-  loadSubmissionBlockers,
-  loadSeasonAndOwner,
-  prefetchCampaign,
-} from "../eligibility/submission-blockers.ts";
+import { loadSubmissionBlockers, loadSeasonAndOwner } from "../eligibility/submission-blockers.ts";
 
 /**
  * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the
@@ -101,14 +96,7 @@ const saveSubmission = async (
   if (nomination.state === "closed") return { outcome: "closed", nomination };
   if (nomination.state === "in-stage") return { outcome: "already", nomination };
   if (nomination.version !== seenVersion) return { outcome: "changed-meanwhile" };
-  const [blockers] = await Promise.all([
-    loadSubmissionBlockers(deps, nomination, listNominations),
-    // Prefetched in one batch, for the route and the receipts.
-    loadSeasonAndOwner(registry, nomination),
-    registry.findOrganisation(nomination.allianceId),
-    registry.listHoldersByOrganisation(nomination.ownerId, toLocalDate(clock.now())),
-    prefetchCampaign(deps, nomination),
-  ]);
+  const blockers = await loadSubmissionBlockers(deps, nomination, listNominations);
   if (blockers.gaps.length > 0 || blockers.obstacles.length > 0) {
     return { outcome: "refused", ...blockers };
   }

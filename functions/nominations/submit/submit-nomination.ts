@@ -8,7 +8,6 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
 import { findDoubts } from "../achievement-report/doubts.rules.ts";
@@ -17,19 +16,19 @@ import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
-import { loadSubmissionBlockers, prefetchCampaign } from "../eligibility/submission-blockers.ts";
+import { loadSubmissionBlockers } from "../eligibility/submission-blockers.ts";
 import { submitDossier, type SubmitDossierDeps } from "./submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 
 /** Shows a dossier for a final check (GET) and submits it (POST). */
 export async function submitNomination(
   deps: SubmitDossierDeps,
-  request: SignedInRequest,
+  request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(
     deps,
     request.viewer,
-    request.params["id"],
+    request.params.id,
   );
   const nominationUrl = routes.nomination(nomination.id);
   if (request.method === "GET") {
@@ -70,12 +69,7 @@ const showSummary = async (
     nominations.listFiles(nomination.id),
     nominations.listEvents(nomination.id),
     loadSubmissionBlockers(deps, nomination),
-    withRecentReads(deps.clock, registry.listLegalChanges),
-    // Prefetched: most dossiers go to their alliance first.
-    registry.findOrganisation(nomination.allianceId),
-    prefetchCampaign(deps, nomination),
-    // Read for the receipts when the form is sent, which then needs no second batch.
-    registry.listSeatsByOrganisation(nomination.ownerId),
+    registry.listLegalChanges(),
   ]);
   if (!season || !owner)
     throw new NotFound(`The season or owner of nomination ${nomination.id} was not found`);
@@ -114,8 +108,6 @@ const showSummary = async (
 export const handler = page({
   name: "submit-nomination",
   for: audiences.dossierReaders,
-  usesReadHints: true,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(
     [
       providers.clock,

@@ -27,9 +27,9 @@ const dependencies = [
  */
 export async function answerObjections(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer, seat, method, params, form }: AuthorisedRequest,
+  { pageContext, viewer, seat, method, params, form }: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
-  const nomination = await loadReadableNomination(deps, viewer, params["id"]);
+  const nomination = await loadReadableNomination(deps, viewer, params.id);
   const loadProps = async () => {
     const [objections, events] = await Promise.all([
       deps.nominations.listObjections(nomination.id),

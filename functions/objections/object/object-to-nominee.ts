@@ -38,7 +38,7 @@ type ObjectToNomineeDeps = DepsFrom<typeof dependencies>;
  */
 export async function objectToNominee(
   deps: ObjectToNomineeDeps,
-  request: PageRequest,
+  request: PageRequest<{ nomination: string }>,
 ): Promise<Reply> {
   const { pageContext, method, params, query, form } = request;
   const outcome = query.get("said");
@@ -47,7 +47,7 @@ export async function objectToNominee(
   const { language } = pageContext;
   const definition = objectionForm(language);
   const unchecked = { ...definition.blank(), input: form };
-  const { data: id } = Id.safeParse(params["nomination"]);
+  const { data: id } = Id.safeParse(params.nomination);
   const nomination = id && (await deps.nominations.find(id));
   if (!nomination || !isPublished(nomination, deps.clock.now()))
     return htmlReply(

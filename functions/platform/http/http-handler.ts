@@ -8,7 +8,6 @@ import { logInvocation } from "../middleware/log-invocation.ts";
 import { mapErrors, type ErrorFormat } from "../middleware/map-errors.ts";
 import type { RouteEvent, RouteMiddleware } from "../middleware/route-event.ts";
 import { policyHeaders, securityHeaders } from "../middleware/security-headers.ts";
-import { withReadHints } from "../read-hints.ts";
 import { withRequestCache } from "../request-cache.ts";
 import { toApiReply } from "./problem-details.ts";
 import { Unavailable } from "../pure/errors.ts";
@@ -25,8 +24,6 @@ type Route = {
   readonly errors?: ErrorFormat;
   /** Run in this order before `run`. */
   readonly middlewares?: RouteMiddleware[];
-  /** See `PageSpec`. */
-  readonly usesReadHints?: boolean | undefined;
   readonly run: (event: RouteEvent) => Reply | Promise<Reply>;
 };
 
@@ -42,7 +39,7 @@ const timeoutMarginMs = 400;
  * times out too, and the redirect to sign in still gets its headers and its log entry.
  */
 export const httpHandler = (route: Route): HttpHandler => {
-  const { name, errors = "negotiated", middlewares = [], usesReadHints = false, run } = route;
+  const { name, errors = "negotiated", middlewares = [], run } = route;
 
   const inner = middy<RouteEvent, Reply>({ timeoutEarlyInMillis: 0 })
     .use(middlewares)
@@ -59,10 +56,7 @@ export const httpHandler = (route: Route): HttpHandler => {
     .use(policyHeaders())
     .use(mapErrors(errors))
     .handler(async (event: APIGatewayProxyEventV2, context: Context) => {
-      const respond = () => inner(event, context);
-      const reply = await withRequestCache(
-        usesReadHints ? () => withReadHints(describeVisit(event), respond) : respond,
-      );
+      const reply = await withRequestCache(() => inner(event, context));
       const wantsJson = prefersJson(event.headers["accept"]);
       return toHttpResponse(wantsJson ? toApiReply(reply) : reply, event);
     });
@@ -78,12 +72,6 @@ export const httpHandler = (route: Route): HttpHandler => {
       async () => outer(event, context),
     );
 };
-
-/** The visitor is known by the cookies, or by the token in an emailed link's path. */
-const describeVisit = ({ rawPath, cookies = [], requestContext }: APIGatewayProxyEventV2) => ({
-  visit: [rawPath, ...cookies].join("\n"),
-  showsPage: requestContext.http.method === "GET",
-});
 
 /** The first path parameter that is a generated id. Others may be tokens or text a caller chose. */
 const recordIdIn = ({ pathParameters = {} }: APIGatewayProxyEventV2): string | undefined =>

@@ -3,7 +3,8 @@ import type { ParsedRequest } from "../request.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
 /** Returns the token in the path of an emailed link, or an empty string. */
-export const linkTokenOf = ({ params }: ParsedRequest): string => params["link"] ?? "";
+export const linkTokenOf = ({ params }: ParsedRequest): string =>
+  "link" in params && typeof params.link === "string" ? params.link : "";
 
 /** Responds 404 to a malformed token. The handler checks that the link exists and is still valid. */
 export const requireLinkToken = (): RouteMiddleware => ({

@@ -1,5 +1,4 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { reportHandledError } from "../report-failure.ts";
 import { ProblemPage } from "../problem.page.tsx";
 import { seeOther, htmlReply } from "../reply.ts";
 import type { ParsedRequest } from "../request.ts";
@@ -14,25 +13,11 @@ import { minimalPageContext } from "../pure/page-context.ts";
 /** Returns the session cookie's value, or an empty string. */
 export const sessionCookieOf = ({ cookies }: ParsedRequest): string => cookies["session"] ?? "";
 
-/**
- * Looks up the signed-in person and their seats. `prefetch` fills the request cache during the
- * lookup, and only for a caller who sent a session cookie.
- */
-export const loadSession = (
-  prefetch?: (request: ParsedRequest) => Promise<unknown>,
-): RouteMiddleware => ({
+/** Looks up the signed-in person and their seats. */
+export const loadSession = (): RouteMiddleware => ({
   before: async (request) => {
-    const parsed = requestOf(request.event);
-    const cookie = parsed.cookies["session"];
-    // A failed read is not cached, so the page's own read repeats it and reports the error.
-    if (prefetch && cookie !== undefined)
-      prefetch(parsed).catch((error: unknown) => {
-        reportHandledError(error, "Prefetch record");
-      });
-    request.event = {
-      ...request.event,
-      viewer: await loadViewer(cookie),
-    };
+    const viewer = await loadViewer(requestOf(request.event).cookies["session"]);
+    request.event = { ...request.event, viewer };
   },
 });
 

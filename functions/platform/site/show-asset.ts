@@ -13,8 +13,8 @@ const mediaTypes: Readonly<Record<string, string>> = {
 };
 
 /** Serves the bundled stylesheet, scripts, icon and fonts. */
-export const showAsset = (request: ParsedRequest): Reply => {
-  const name = request.params["name"] ?? "";
+export const showAsset = (request: ParsedRequest<{ name: string }>): Reply => {
+  const name = request.params.name;
   const path = routes.asset(name);
   const content = Object.hasOwn(assetContents, path) ? assetContents[path] : undefined;
   const mediaType = mediaTypes[name.split(".").at(-1) ?? ""];

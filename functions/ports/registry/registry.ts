@@ -224,7 +224,6 @@ export type Registry = PledgeStore & {
     regulation: VoteRegulation,
     context: SeatChangeContext,
   ) => Promise<void>;
-  readonly findLegalChange: (number: number) => Promise<LegalChange | undefined>;
   /** Lists the edits of the legal register, oldest first. `buildLegalRegister` applies them. */
   readonly listLegalChanges: () => Promise<LegalChange[]>;
   /** Appends an edit and logs it. Throws `StaleWrite` if its number is taken. */

@@ -25,17 +25,20 @@ const dependencies = [providers.clock, providers.hasher, providers.registry, pro
 type EditDeps = DepsFrom<typeof dependencies>;
 
 /** Lets a province's reviewer add, correct or dissolve one of its blocs. */
-export function editBloc(deps: EditDeps, request: SignedInRequest): Promise<Reply> {
+export function editBloc(
+  deps: EditDeps,
+  request: SignedInRequest<{ year: string; bloc: string }>,
+): Promise<Reply> {
   const { pageContext, params, query, viewer, form, method } = request;
   const { language } = pageContext;
   return retryOnConflict(async () => {
     const alliance = await findReviewedAlliance(deps, viewer, query);
     if (!alliance) throw new NotFound("The viewer does not review for the requested alliance");
-    const stored = await loadBlocYear(deps, alliance.id, parseBlocYear(params["year"]));
+    const stored = await loadBlocYear(deps, alliance.id, parseBlocYear(params.year));
     const { allianceId, year, blocs } = stored;
-    const before = blocs.find(({ id }) => id === params["bloc"]);
-    if (!before && params["bloc"] !== "new") {
-      const gone = await deps.registry.findCluster(params["bloc"] ?? "", year);
+    const before = blocs.find(({ id }) => id === params.bloc);
+    if (!before && params.bloc !== "new") {
+      const gone = await deps.registry.findCluster(params.bloc, year);
       if (gone?.dissolved && gone.allianceId === allianceId) return seeOther(blocsPath(stored));
       throw new NotFound(`Alliance ${allianceId} has no such bloc in ${year}`);
     }

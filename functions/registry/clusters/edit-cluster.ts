@@ -29,15 +29,15 @@ const dependencies = [providers.clock, providers.registry, providers.sessions];
  */
 export function editCluster(
   deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ year: string; cluster: string }>,
 ): Promise<Reply> {
   const { pageContext, seat, params, form } = request;
   return retryOnConflict(async () => {
     const { registry, clock } = deps;
-    const year = Number(params["year"]);
+    const year = Number(params.year);
     if (!Number.isInteger(year) || year < 2000 || year > 2100)
       throw new NotFound("Cluster year must be between 2000 and 2100");
-    const id = params["cluster"] === "new" ? undefined : params["cluster"];
+    const id = params.cluster === "new" ? undefined : params.cluster;
     const existing = id === undefined ? undefined : await findLatestCluster(deps, id, year);
     if (id !== undefined && (!existing || existing.allianceId !== undefined))
       throw new NotFound(`Cluster was not found in ${year} or the year before`);

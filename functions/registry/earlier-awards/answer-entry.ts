@@ -48,10 +48,10 @@ const moves = [
  */
 export function answerEntry(
   deps: AnswerDeps,
-  { pageContext, viewer, params, form }: SignedInRequest,
+  { pageContext, viewer, params, form }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   return retryOnConflict(async () => {
-    const { entry, seat, ...scope } = await loadEntry(deps, viewer, params["id"]);
+    const { entry, seat, ...scope } = await loadEntry(deps, viewer, params.id);
     const path = routes.earlierAward(entry.id);
     const actions = listEntryActions(viewer, scope, entry);
     const definition = reasonForm(pageContext.language);

@@ -34,11 +34,11 @@ const dependencies = [
 /** Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. */
 export function enterAward(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ unit: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, method, params, query, form } = request;
   return retryOnConflict(async () => {
-    const { unit } = await loadUnitAccess(deps, viewer, params["unit"]);
+    const { unit } = await loadUnitAccess(deps, viewer, params.unit);
     const entries = await listUnitEntries(deps, unit.id);
     const { language } = pageContext;
     const at = deps.clock.now();

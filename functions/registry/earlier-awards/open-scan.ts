@@ -17,10 +17,10 @@ const dependencies = [
 /** Redirects to the inspected version of one page of an entry's scan. */
 export async function openScan(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params }: SignedInRequest,
+  { viewer, params }: SignedInRequest<{ id: string; file: string }>,
 ): Promise<Reply> {
-  const { entry } = await loadEntry(deps, viewer, params["id"]);
-  const file = listScanPages(entry).find(({ id }) => id === params["file"]);
+  const { entry } = await loadEntry(deps, viewer, params.id);
+  const file = listScanPages(entry).find(({ id }) => id === params.file);
   if (!file) throw new NotFound(`The requested file was not found in entry ${entry.id}`);
   return seeOther(await deps.files.createViewUrl(file));
 }

@@ -26,9 +26,9 @@ const maxReloads = 15;
 /** Shows an entry with what the viewer may do. A draft has the upload form for its scan. */
 export async function showEntry(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer, params, query }: SignedInRequest,
+  { pageContext, viewer, params, query }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
-  const { entry, ...scope } = await loadEntry(deps, viewer, params["id"]);
+  const { entry, ...scope } = await loadEntry(deps, viewer, params.id);
   const path = routes.earlierAward(entry.id);
   const uploadPath = `${path}?sent=${entry.version}`;
   const isDraft = entry.state === "draft";

@@ -32,12 +32,12 @@ const dependencies = [
  */
 export async function commitSheet(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ sheet: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, params, path } = request;
   const { registrySheets } = deps;
   const provinces = await loadManagedProvinces(deps, viewer);
-  const { data: id = "" } = Id.safeParse(params["sheet"]);
+  const { data: id = "" } = Id.safeParse(params.sheet);
   const sheet = id === "" ? undefined : await registrySheets.find(id);
   const isOwn = sheet?.by === viewer.person.id;
   if (!isOwn || !sheet.provinces.every((province) => provinces.includes(province)))

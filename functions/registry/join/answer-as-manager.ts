@@ -19,12 +19,12 @@ const dependencies = [
 /** Lets a signed-in manager of the province view and answer a cooperative's join request. */
 export async function answerJoinRequestAsManager(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ organisation: string }>,
 ): Promise<Reply> {
   const { viewer, params } = request;
   const [provinces, unit] = await Promise.all([
     loadManagedProvinces(deps, viewer),
-    deps.registry.findOrganisation(params["organisation"] ?? ""),
+    deps.registry.findOrganisation(params.organisation),
   ]);
   const seat = findDeskSeat(viewer) ?? findViewerSeat(viewer, ["reviewer"]);
   if (!seat || !unit || !provinces.includes(unit.province))
@@ -35,7 +35,5 @@ export async function answerJoinRequestAsManager(
 export const handler = page({
   name: "answer-as-manager",
   for: audiences.provinceManagers,
-  prefetch: ({ params: { organisation = "" } }) =>
-    providers.registry.get().findOrganisation(organisation),
   run: inject(dependencies, answerJoinRequestAsManager),
 });

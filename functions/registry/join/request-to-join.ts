@@ -1,6 +1,4 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
-import { compareNames } from "../../../schemas/values/name-order.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
@@ -15,6 +13,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
 import { sendVerificationCode } from "../../auth/verify-email.ts";
 import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
+import { listJoinableProvinces } from "./joinable-provinces.ts";
 import { joinCodeMail } from "./join.mails.ts";
 import { JoinPage } from "./join.page.tsx";
 import { joinPaths, joinForm, toJoinRequest } from "./join.rules.ts";
@@ -69,18 +68,6 @@ export async function requestToJoin(
   });
   return method === "GET" ? withBrowserCookie(request, deps.random, reply) : reply;
 }
-
-/** Lists the provinces that currently have an alliance, which can confirm join requests. */
-export const listJoinableProvinces = async ({
-  registry,
-  clock,
-}: Pick<Deps, "clock" | "registry">): Promise<readonly string[]> => {
-  const today = toLocalDate(clock.now());
-  return (await registry.listAlliances())
-    .filter((alliance) => isInForce(alliance, today))
-    .map(({ province }) => province)
-    .toSorted(compareNames);
-};
 
 /**
  * Prefills the form from a signed-in person's earlier request, so that they can correct and resend

@@ -18,7 +18,7 @@ import { findOrBuildPerson } from "../people/find-or-build-person.ts";
 import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
 import { redeemVerificationCode } from "../../auth/verify-email.ts";
 import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
-import { listJoinableProvinces } from "./request-to-join.ts";
+import { listJoinableProvinces } from "./joinable-provinces.ts";
 import { JoinPage } from "./join.page.tsx";
 import {
   joinPaths,

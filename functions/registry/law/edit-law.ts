@@ -30,12 +30,12 @@ const dependencies = [providers.clock, providers.random, providers.registry];
  */
 export function editLaw(
   { clock, random, registry }: DepsFrom<typeof dependencies>,
-  { pageContext, seat, method, params, form }: AuthorisedRequest,
+  { pageContext, seat, method, params, form }: AuthorisedRequest<{ kind: string; row: string }>,
 ): Promise<Reply> {
   return retryOnConflict(async () => {
-    const kind = legalRowKinds.find((candidate) => candidate === params["kind"]);
+    const kind = legalRowKinds.find((candidate) => candidate === params.kind);
     if (kind === undefined) throw new NotFound("The URL names no kind of legal row");
-    const id = params["row"] === "new" ? random.id("r") : (params["row"] ?? "");
+    const id = params.row === "new" ? random.id("r") : params.row;
     const changes = await registry.listLegalChanges();
     const register = buildLegalRegister(changes);
     const stored = register.find((row) => row.id === id);

@@ -20,11 +20,11 @@ const dependencies = [providers.registry];
 /** Sets the director's titles for which a season also accepts cooperatives' nominations. */
 export function editSeasonCompetence(
   { registry }: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ season: string }>,
 ): Promise<Reply> {
   const { pageContext, seat, params } = request;
   return retryOnConflict(async () => {
-    const season = await registry.findSeason(params["season"] ?? "");
+    const season = await registry.findSeason(params.season);
     if (!season) throw new NotFound("The URL names no season");
     const { language } = pageContext;
     const { openToCooperatives: before = [] } = season;

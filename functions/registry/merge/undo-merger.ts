@@ -29,12 +29,12 @@ const dependencies = [
  */
 export async function undoMerger(
   deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ alliance: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, seat: administrator, method, params, form } = request;
   const { registry, clock } = deps;
   const today = toLocalDate(clock.now());
-  const successor = await registry.findOrganisation(params["alliance"] ?? "");
+  const successor = await registry.findOrganisation(params.alliance);
   // The form was resubmitted and the merger is already cancelled.
   if (method === "POST" && successor?.until !== undefined && successor.until < successor.from)
     return seeOther(routes.registryLog());

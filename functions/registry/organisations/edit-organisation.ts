@@ -42,12 +42,12 @@ type EditOrganisationDeps = DepsFrom<typeof dependencies>;
  */
 export function editOrganisation(
   deps: EditOrganisationDeps,
-  request: SignedInRequest,
+  request: SignedInRequest<{ organisation: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, method, params, query } = request;
   return retryOnConflict(async () => {
     const { registry } = deps;
-    const id = params["organisation"] ?? "new";
+    const id = params.organisation;
     const [provinces, found, holders] = await Promise.all([
       loadManagedProvinces(deps, viewer),
       id === "new" ? undefined : registry.findOrganisation(id),

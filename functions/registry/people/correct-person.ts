@@ -43,11 +43,14 @@ type CorrectPersonDeps = DepsFrom<typeof dependencies>;
  * Corrects a person's name or email address. Access to the mailbox is enough to sign or vote, so
  * for holders of such roles the change needs a second approval, once an approver exists.
  */
-export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest): Promise<Reply> {
+export function correctPerson(
+  deps: CorrectPersonDeps,
+  request: SignedInRequest<{ person: string }>,
+): Promise<Reply> {
   const { pageContext, viewer, params, form } = request;
   return retryOnConflict(async () => {
     const { registry } = deps;
-    const id = params["person"] ?? "";
+    const id = params.person;
     const [person, seats, { version }] = await Promise.all([
       registry.findPerson(id),
       registry.listCurrentAndFutureSeats(id, toLocalDate(deps.clock.now())),

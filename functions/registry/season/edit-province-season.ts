@@ -86,9 +86,12 @@ export function editProvinceSeason(deps: SeasonDeps, request: AuthorisedRequest)
   });
 }
 
-async function loadProvince({ registry }: SeasonDeps, request: AuthorisedRequest) {
+async function loadProvince(
+  { registry }: SeasonDeps,
+  request: AuthorisedRequest<{ season?: string }>,
+) {
   const { viewer, params, query } = request;
-  const id = params["season"];
+  const id = params.season;
   const existing = id === undefined ? undefined : await registry.findSeason(id);
   const allianceId =
     id === undefined

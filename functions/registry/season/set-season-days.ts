@@ -29,12 +29,12 @@ const pledgeNotices = { optional: "pledgeOptional", required: "pledgeRequired" }
  */
 export function setSeasonDays(
   deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ season: string }>,
 ): Promise<Reply> {
   const { pageContext, seat, params } = request;
   return retryOnConflict(async () => {
     const { registry, clock } = deps;
-    const existing = await registry.findSeason(params["season"] ?? "");
+    const existing = await registry.findSeason(params.season);
     if (!existing) throw new NotFound("The URL names no season");
     const today = toLocalDate(clock.now());
     const stored = {

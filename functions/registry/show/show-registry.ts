@@ -7,7 +7,6 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findSecondApprovers } from "../second-approval/second-approval.ts";
 import { loadCalendar } from "./load-calendar.ts";
@@ -78,12 +77,6 @@ const showStartPage = async (
     ]);
     return { year, clusters, previousClusters, isCurrentYear: year === currentYear };
   };
-  // Prefetch, so that the campaigns and the proposals' people are read in one batch.
-  await Promise.all([
-    registry.listSeasons(),
-    registry.listCampaignYears(),
-    deps.seatChanges.listPending(),
-  ]);
   const [calendar, ofYear, proposals, seats, alliances, regulations, legalChanges, officers] =
     await Promise.all([
       loadCalendar(registry),
@@ -92,7 +85,7 @@ const showStartPage = async (
       registry.listNonOfficerSeats(day),
       registry.listAlliances(),
       registry.listRegulations(),
-      withRecentReads(deps.clock, registry.listLegalChanges),
+      registry.listLegalChanges(),
       showsSetup ? loadOfficerUnits(registry, day) : undefined,
     ]);
   const facts = { ...calendar, ...ofYear, day, seats, alliances };

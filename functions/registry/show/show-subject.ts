@@ -103,9 +103,9 @@ const subjects: Readonly<Record<string, ShowSubject>> = {
 /** Shows the desk one subject of the registry. The subjects share a route to save stack resources. */
 export async function showSubject(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ subject: string }>,
 ): Promise<Reply> {
-  const name = request.params["subject"] ?? "";
+  const name = request.params.subject;
   const show = Object.hasOwn(subjects, name) ? subjects[name] : undefined;
   if (!show) throw new NotFound("The registry has no such subject");
   return show(deps, request, toLocalDate(deps.clock.now()));

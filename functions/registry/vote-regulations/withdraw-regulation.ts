@@ -32,11 +32,11 @@ const dependencies = [
  */
 export async function withdrawRegulation(
   deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
+  request: AuthorisedRequest<{ regulation: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, seat, method, params, form } = request;
   const { registry, clock, mailer, seatChanges } = deps;
-  const found = await findRegulation(deps, params["regulation"] ?? "");
+  const found = await findRegulation(deps, params.regulation);
   // The form was resubmitted and the regulation is already withdrawn.
   if (!found && method === "POST") return seeOther(`${routes.registry()}?said=withdrawn`);
   if (!found) throw new NotFound("The URL names no entered regulation");

@@ -21,7 +21,10 @@ import { buildResultsWorkbook } from "./result-tables.rules.ts";
 import { type ResultsReport, buildResultsReport } from "./results.rules.ts";
 import { ResultsPage } from "./results.page.tsx";
 
-type ResultsRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "query" | "params">;
+type ResultsRequest = Pick<
+  SignedInRequest<{ file?: string }>,
+  "pageContext" | "viewer" | "query" | "params"
+>;
 
 const dependencies = [
   providers.clock,
@@ -45,7 +48,7 @@ export async function showResults(
   const period = parseResultsPeriod(query, today);
   const results = await loadResultsReport(deps, period);
   const name = `ket-qua-khen-thuong-${periodKeyPrefix(period)}`;
-  switch (params["file"]) {
+  switch (params.file) {
     case undefined:
       return htmlReply(pageContext, ResultsPage, {
         results,

@@ -6,7 +6,6 @@ import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/resolve-link.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { BallotStatus } from "./ballot-state.page.tsx";
 import { sessionDisplayState } from "../../../schemas/rules/votes/rounds.rules.ts";
@@ -88,7 +87,7 @@ export async function resolveBallotLink(
   const { subjectId, personId, deputyFor, occasion: round } = resolved.link;
   const memberId = deputyFor ?? personId;
   const [storedSession, mandate, marker] = await Promise.all([
-    loadSession(deps, subjectId),
+    deps.sessions.find(subjectId),
     deps.seating.findMandate(subjectId, round, memberId),
     deps.ballotBoxes.findMarker(subjectId, round, memberId),
   ]);
@@ -119,18 +118,4 @@ export async function resolveBallotLink(
     ...context,
     outcome: sessionDisplayState(session, now) === "called" ? "not-yet" : "open",
   };
-}
-
-/**
- * The voters and nominees are most of a session's size and never change, so the ballots of a first
- * round share them. The state, the keys and the handed-over seats are never cached.
- */
-async function loadSession(
-  { clock, sessions }: Pick<Deps, "clock" | "sessions">,
-  id: string,
-): Promise<Session | undefined> {
-  const head = await sessions.findUncounted(id);
-  if (!head) return sessions.find(id);
-  const recent = await withRecentReads(clock, () => sessions.find(id));
-  return recent && { ...head, electorate: recent.electorate, candidates: recent.candidates };
 }

@@ -195,6 +195,5 @@ const handleBallotPost = async (
 export const handler = page({
   name: "cast-ballot",
   for: "link",
-  usesReadHints: true,
   run: inject(dependencies, castBallot),
 });

@@ -15,9 +15,9 @@ const dependencies = [...ownBallotDependencies, providers.issueLink, providers.w
  */
 export async function openOwnBallot(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params }: Pick<SignedInRequest, "params" | "viewer">,
+  { viewer, params }: Pick<SignedInRequest<{ id: string }>, "params" | "viewer">,
 ): Promise<Reply> {
-  const { session, voter } = await loadOwnBallot(deps, viewer, params["id"]);
+  const { session, voter } = await loadOwnBallot(deps, viewer, params.id);
   if (!voter) return seeOther(routes.session(session.id));
   if (
     !(await deps.webSessions.tryConsumeRateLimit(`open ${viewer.person.id}`, maxOpenedLinksPerHour))
@@ -29,6 +29,5 @@ export async function openOwnBallot(
 export const handler = page({
   name: "open-own-ballot",
   for: "anyone-signed-in",
-  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, openOwnBallot),
 });

@@ -23,7 +23,10 @@ import { parseSubmissionFileName } from "../../nominations/province-submission/p
 import { loadResubmission } from "../../nominations/dossier/view/load-resubmission.ts";
 import { listStageResults } from "../../nominations/dossier/view/stage-results.rules.ts";
 
-type LinkRequest = Pick<PageRequest, "params" | "pageContext" | "query"> & {
+type LinkRequest = Pick<
+  PageRequest<{ id: string; file?: string }>,
+  "params" | "pageContext" | "query"
+> & {
   readonly token: string;
 };
 
@@ -49,14 +52,14 @@ export async function showCandidateDossier(
   const resolved = await resolveLink(deps, token, "ballot");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const session = await deps.sessions.find(resolved.link.subjectId);
-  const candidate = session?.candidates.find(({ nominationId }) => nominationId === params["id"]);
+  const candidate = session?.candidates.find(({ nominationId }) => nominationId === params.id);
   if (!session || !candidate)
     throw new NotFound(`The requested candidate is not in session ${resolved.link.subjectId}`);
   const { dossier, files, scores, nomination } = await loadListedDossier(deps, candidate);
-  const submissionFile = parseSubmissionFileName(params["file"]);
+  const submissionFile = parseSubmissionFileName(params.file);
   if (submissionFile)
     return redirectToSubmissionFile(deps, nomination?.provinceSubmission, submissionFile, open);
-  const fileId = params["file"];
+  const fileId = params.file;
   if (fileId === undefined) {
     const [histories, pledge, events] = await Promise.all([
       loadCandidateAwards(deps, [candidate]),

@@ -48,7 +48,10 @@ type Context = BlocInSeason & {
  * Shows a meeting's record, opens a page of its minutes (`?file=`), and lets it be sent, sent back
  * or confirmed. A repeated POST finishes an interrupted one.
  */
-export function answerMeeting(deps: MeetingDeps, request: SignedInRequest): Promise<Reply> {
+export function answerMeeting(
+  deps: MeetingDeps,
+  request: SignedInRequest<{ id: string }>,
+): Promise<Reply> {
   const { method, query, viewer, form } = request;
   return retryOnConflict(async () => {
     const stored = await loadContext(deps, request);
@@ -74,9 +77,12 @@ export function answerMeeting(deps: MeetingDeps, request: SignedInRequest): Prom
 }
 
 /** Members see the record once it is confirmed. */
-async function loadContext(deps: MeetingDeps, request: SignedInRequest): Promise<Context> {
+async function loadContext(
+  deps: MeetingDeps,
+  request: SignedInRequest<{ id: string }>,
+): Promise<Context> {
   const { viewer, params } = request;
-  const id = Id.safeParse(params["id"]).data;
+  const id = Id.safeParse(params.id).data;
   // An upload raises the version. Read in this order, a page never shows a file newer than `seen`.
   const files = id === undefined ? [] : await deps.sessions.listMeetingFiles(id);
   const meeting = id === undefined ? undefined : await deps.sessions.findMeeting(id);

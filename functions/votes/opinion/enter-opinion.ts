@@ -64,9 +64,9 @@ export async function enterOpinionRoute(
   request: OpinionRequest,
 ): Promise<Reply> {
   const { viewer, params, pageContext, method } = request;
-  const { session, reader } = await loadSessionForOpinions(deps, viewer, params["id"]);
+  const { session, reader } = await loadSessionForOpinions(deps, viewer, params.id);
   const member = roundVoters(withCurrentHolders(session), session.round).find(
-    ({ personId }) => personId === params["person"],
+    ({ personId }) => personId === params.person,
   );
   if (!member) throw new NotFound(`The requested person is not a voter in session ${session.id}`);
   const opinion = await deps.ballotBoxes.findOpinion(session.id, session.round, member.personId);
@@ -223,6 +223,5 @@ const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Pr
 export const handler = page({
   name: "enter-opinion",
   for: audiences.opinionReaders,
-  prefetch: ({ params: { id = "" } }) => providers.sessions.get().find(id),
   run: inject(dependencies, enterOpinionRoute),
 });

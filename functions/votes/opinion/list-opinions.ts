@@ -12,7 +12,10 @@ import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.
 import { ListOpinionsPage, type AbsentMember } from "./list-opinions.page.tsx";
 import { getOpinionStatus } from "./opinion.rules.ts";
 
-type ListOpinionsRequest = Pick<SignedInRequest, "params" | "pageContext" | "viewer">;
+type ListOpinionsRequest = Pick<
+  SignedInRequest<{ id: string }>,
+  "params" | "pageContext" | "viewer"
+>;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -30,7 +33,7 @@ export async function listOpinions(
   deps: DepsFrom<typeof dependencies>,
   { params, pageContext, viewer }: ListOpinionsRequest,
 ): Promise<Reply> {
-  const { session, reader } = await loadSessionForOpinions(deps, viewer, params["id"]);
+  const { session, reader } = await loadSessionForOpinions(deps, viewer, params.id);
   const open = session.state === "open" && session.closesAt > deps.clock.now();
   const all = await loadMemberRows(deps, session);
   // The first reader of an open session sees every member. Otherwise, list only entered opinions,
@@ -73,6 +76,5 @@ const loadMemberRows = (
 export const handler = page({
   name: "list-opinions",
   for: audiences.opinionReaders,
-  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, listOpinions),
 });

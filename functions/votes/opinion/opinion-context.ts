@@ -10,7 +10,7 @@ import { getOpinionStatus } from "./opinion.rules.ts";
 import { loadScanBytes } from "./record-reading.ts";
 
 export type OpinionRequest = Pick<
-  SignedInRequest,
+  SignedInRequest<{ id: string; person: string }>,
   "method" | "params" | "query" | "form" | "pageContext" | "viewer" | "path"
 >;
 /** The request and loaded records of the page that enters a member's written opinion. */

@@ -4,7 +4,6 @@ import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isWorkingHour } from "../../../schemas/values/working-days.ts";
-import { withRecentReads } from "../../platform/request-cache.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { selectDigest } from "./digest.rules.ts";
 import type { Party } from "../../../schemas/work/obligation.ts";
@@ -39,14 +38,13 @@ export async function sendDigestToHolders(
   return sendDigestsOnce(deps, people, { newsAt });
 }
 
-/** Every opened stage asks this. A digest that was sent stays sent, so a warm function keeps the answer. */
 async function isSeatNotified(
   { clock, mailRecords, registry }: DailyDigestDeps,
   seat: Seat,
 ): Promise<boolean> {
   const today = toLocalDate(clock.now());
   const ids = (await listHolderIds(registry, seat, today)).map((id) => dailyDigestId(id, today));
-  return (await withRecentReads(clock, () => mailRecords.findMany(ids))).length === ids.length;
+  return (await mailRecords.findMany(ids)).length === ids.length;
 }
 
 /**

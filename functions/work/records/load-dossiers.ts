@@ -5,7 +5,6 @@ import type { PersonRole, Season } from "../../../schemas/registry/registry.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { DossierRecord, VoteConditions } from "../../../schemas/work/work-records.ts";
 import { isInReview, votingScopes } from "../../nominations/stages/desk-actions.rules.ts";
 import { isCoveredBySession, type SessionScope } from "../../nominations/stages/waiting.rules.ts";
@@ -95,10 +94,7 @@ async function loadVoteConditions(
   const findCluster = async (year: number) =>
     clusterId === undefined ? undefined : registry.findCluster(clusterId, year);
   const loadVoters = async () => {
-    const createdIn = Number(toLocalDate(nomination.createdAt).slice(0, 4));
-    // Prefetch the cluster for the season's likely years, so that its seats join the next batch.
-    const years = known.seasons ? [] : [createdIn - 1, createdIn];
-    const [season] = await Promise.all([pendingSeason, ...years.map(findCluster)]);
+    const season = await pendingSeason;
     if (!season) return undefined;
     const loadSeats = async () => {
       const cluster = await findCluster(season.year);

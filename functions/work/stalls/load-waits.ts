@@ -100,17 +100,11 @@ async function loadHolders(
   const loadSeats = async (seats: readonly PersonRole[]) => {
     const held = seats.filter((seat) => wanted.has(seatKey(seat)) && isInForce(seat, today));
     const ids = held.map(({ personId }) => personId);
-    const signers = withReminders ? held.filter(({ role }) => role === signingSeat.role) : [];
     const [people, reminders] = await Promise.all([
       registry.findPeople(ids),
       withReminders
         ? mailRecords.findMany([...new Set(ids)].map((id) => manualReminderId(id, today)))
         : [],
-      // Prefetch: the check of the signers' conflicts reads these from the request cache.
-      ...signers.flatMap(({ personId, organisationId }) => [
-        registry.listSeatsByPerson(personId, today),
-        registry.listSeatsByOrganisation(organisationId),
-      ]),
     ]);
     const holders = held.flatMap((role) => {
       const person = people.find(({ id }) => id === role.personId);

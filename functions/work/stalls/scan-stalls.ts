@@ -26,7 +26,7 @@ type ScannedNomination = {
 };
 
 /**
- * Prefetches shared data and returns a function that records the stalls of one batch of
+ * Reads what all batches share, and returns a function that records the stalls of one batch of
  * nominations. A nomination's history is loaded only if it changed after its stage opened, and not
  * on every sweep.
  */

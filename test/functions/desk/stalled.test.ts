@@ -11,7 +11,7 @@ import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
-import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
 import { aViewer, aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";

@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { pledgeMessages } from "../../../functions/campaigns/pledge.messages.ts";
-import { showNomination } from "../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { scoreSelf } from "../../../functions/nominations/scores/score-self.ts";
 import { startNomination } from "../../../functions/nominations/start/start-nomination.ts";
 import { matchTargetsToResults } from "../../../functions/campaigns/targets.rules.ts";
@@ -39,7 +39,7 @@ it("a nomination shows its unit's pledged targets next to the reported results",
     });
   await startNomination(deps, post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
   await scoreSelf(deps, post({ [`reached-${sampleCriteria[0]?.id}`]: "10 HTX, 2 liên hiệp" }));
-  const reply = await showNomination(deps, aSignedInRequest(signedInAs("lan"), { params: { id } }));
+  const reply = await showDossier(deps, aSignedInRequest(signedInAs("lan"), { params: { id } }));
   const cells = parse(String(reply.body))
     .querySelectorAll(".fold")
     .find((fold) => fold.textContent.startsWith(pledgeMessages.vi.title))!

@@ -3,8 +3,8 @@ import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
 import type { Reply } from "../../../functions/platform/reply.ts";
 import { isFrozen } from "../../../functions/nominations/eligibility/freeze.rules.ts";
-import { showNomination } from "../../../functions/tracking/show-nomination.ts";
-import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
+import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
 import { answerObjections } from "../../../functions/objections/answer/answer-objections.ts";
 import { showNominees } from "../../../functions/objections/nominees/show-nominees.ts";
 import { objectToNominee } from "../../../functions/objections/object/object-to-nominee.ts";
@@ -68,7 +68,7 @@ const publicListText = async () =>
   parsePage(await showNominees(deps, aPageRequest({ path: "/nominees" }))).text;
 const nominationText = async (who: string) =>
   parsePage(
-    await showNomination(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
+    await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
   ).text;
 const answer = async (fields?: Fields) =>
   parsePage(

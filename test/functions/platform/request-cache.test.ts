@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
 import {
-  withRecentReads,
   withRequestCache,
   invalidateRequestCache,
   createCachedReader,
@@ -31,7 +30,7 @@ it("caches reads within a request until a write, and does not cache large result
 });
 
 it("reads the registry again only after a registry write", async () => {
-  const cachedRead = createCachedReader<number>(undefined, "who");
+  const cachedRead = createCachedReader<number>(undefined, "registry");
   let reads = 0;
   const load = () => cachedRead("a person", () => Promise.resolve((reads += 1)));
   await withRequestCache(async () => {
@@ -41,34 +40,6 @@ it("reads the registry again only after a registry write", async () => {
     invalidateRequestCache();
     expect(await load()).toBe(2);
   });
-});
-
-it("does not keep for later requests that a row was missing", async () => {
-  const cachedRead = createCachedReader<string | undefined>();
-  const stored = new Map<string, string>();
-  const clock = { now: () => "2022-10-09T03:00:00.000Z" };
-  const readRecent = () =>
-    withRequestCache(() =>
-      withRecentReads(clock, () => cachedRead("key", () => Promise.resolve(stored.get("key")))),
-    );
-  expect(await readRecent()).toBeUndefined();
-  stored.set("key", "new");
-  expect(await readRecent()).toBe("new");
-});
-
-it("shares recent reads between requests for a minute, and never with a plain read", async () => {
-  const cachedRead = createCachedReader<string>();
-  let [stored, now] = ["first", "2022-10-10T03:00:00.000Z"];
-  const read = () => cachedRead("key", () => Promise.resolve(stored));
-  const readRecent = () => withRequestCache(() => withRecentReads({ now: () => now }, read));
-  expect(await readRecent()).toBe("first");
-  [stored, now] = ["second", "2022-10-10T03:00:59.000Z"];
-  expect([await readRecent(), await withRequestCache(read)]).toEqual(["first", "second"]);
-  now = "2022-10-10T03:01:00.000Z";
-  expect(await readRecent()).toBe("second");
-  stored = "written by this instance";
-  invalidateRequestCache();
-  expect(await readRecent()).toBe(stored);
 });
 
 it("creates a memoised value once for each environment", () => {

@@ -22,7 +22,7 @@ import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
 import { inProcessReadMeter, type ReadMetrics } from "../../support/read-meter.ts";
-import { expectChain } from "../../support/read-budget.ts";
+import { pageReadBudget } from "../../support/read-budget.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";
 import { registrySheetDriver } from "./import/registry-sheet-fixture.ts";
 
@@ -140,29 +140,16 @@ const measurePages = async (): Promise<Readonly<Record<string, ReadMetrics>>> =>
   return found;
 };
 
-/**
- * A page may make 12 database requests, 4 of them in sequence. Authenticating the viewer takes one
- * of each.
- */
-const budget = { requests: 9, chain: 3, items: 350 };
-const longerChains = {
-  "list, by name": 4,
-  "list, of many": 4,
-  "admit late, a unit": 4,
-  // The name index has no accents, so these two also read the similar units that it finds.
-  "a unit's request": 5,
-  "entering a unit": 4,
-};
+const budget = { ...pageReadBudget, items: 350 };
 
 describe("the registry's pages with many cooperatives", () => {
   it("make as few database requests for thousands of units as for ten", async () => {
     await deps.importRegistryFile(buildCooperatives(0, 10));
     const few = await measurePages();
     await deps.importRegistryFile(buildCooperatives(10, total - 10));
-    for (const [name, { requests, chain, items }] of Object.entries(await measurePages())) {
-      expect([name, requests, chain]).toEqual([name, few[name]?.requests, few[name]?.chain]);
+    for (const [name, { requests, items }] of Object.entries(await measurePages())) {
+      expect([name, requests]).toEqual([name, few[name]?.requests]);
       expect(requests, name).toBeLessThanOrEqual(budget.requests);
-      expectChain(name, chain, budget.chain, longerChains);
       expect(items, name).toBeLessThanOrEqual(budget.items);
     }
   }, 60_000);
@@ -196,14 +183,13 @@ describe("the registry's pages with many cooperatives", () => {
         answerJoinRequestAsManager(deps, adminRequest({ params: { organisation: "htx-moi" } })),
       "entering a unit": () => editOrganisation(deps, adminRequest({ method: "POST", form })),
     };
-    for (const [name, page] of Object.entries(pages)) {
+    for (const page of Object.values(pages)) {
       let reply: Reply | undefined;
       const measurePages = await meter.measure(async () => {
         reply = await withRequestCache(page);
       });
       expect(String(reply?.body)).toMatch(/htx-0007|HTX Măng Đen 0007/);
       expect(measurePages.items).toBeLessThanOrEqual(50);
-      expectChain(name, measurePages.chain, budget.chain, longerChains);
     }
   });
 

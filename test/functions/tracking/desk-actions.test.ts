@@ -4,8 +4,8 @@ import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../functions/desk/actions/reassign-stage.ts";
 import { remindHolder } from "../../../functions/desk/actions/remind-holder.ts";
 import { recordBounce } from "../../../functions/desk/sweep/record-bounce.ts";
-import { showNomination } from "../../../functions/tracking/show-nomination.ts";
-import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
+import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
 import { aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
@@ -51,7 +51,7 @@ it("reads and lists a nomination's emails only for the desk", async () => {
   const show = async (viewer: typeof desk) => {
     const request = aSignedInRequest(viewer, { params: { id: anId("n", number) } });
     const watched = { ...deps, mailRecords: { ...deps.mailRecords, listBySubject } };
-    return String((await showNomination(watched, request)).body);
+    return String((await showDossier(watched, request)).body);
   };
   expect(await show(signedInAs("hoa"))).not.toContain("Gửi thư cho");
   expect(listBySubject).not.toHaveBeenCalled();
@@ -103,7 +103,7 @@ describe("reminding from the desk", () => {
     expect(parse(String((await showBoard(again?.split("?")[1])).body)).textContent).toMatch(notice);
     const query = new URLSearchParams(stale?.split("?")[1]);
     const params = { id: anId("n", number) };
-    const page = await showNomination(deps, aSignedInRequest(desk, { params, query }));
+    const page = await showDossier(deps, aSignedInRequest(desk, { params, query }));
     expect(parse(String(page.body)).textContent).toMatch(notice);
     number += 1;
     await deps.nominate(number);
@@ -158,7 +158,7 @@ describe("reminding from the desk", () => {
   });
 
   it("accepts the form on the nomination's own page", async () => {
-    const page = await showNomination(
+    const page = await showDossier(
       { ...deps, mailRecords: deps.mailRecords },
       aSignedInRequest(desk, { params: { id: anId("n", number) } }),
     );

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../functions/desk/actions/reassign-stage.ts";
 import { remindHolder } from "../../../functions/desk/actions/remind-holder.ts";
-import { showNomination } from "../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
@@ -23,7 +23,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 const openPage = async (viewer = desk) =>
-  parse(String((await showNomination(deps, aSignedInRequest(viewer, { params }))).body));
+  parse(String((await showDossier(deps, aSignedInRequest(viewer, { params }))).body));
 
 const readTrace = async (viewer = desk) => {
   const trace = (await openPage(viewer)).querySelector(".trace")!;

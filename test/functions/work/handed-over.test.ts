@@ -3,7 +3,7 @@ import { showDecision } from "../../../functions/decisions/record/show-decision.
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
 import { resolveReviewerLink } from "../../../functions/nominations/review/resolve-review-link.ts";
-import { showNomination } from "../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { endRole } from "../../../functions/registry/seats/end-role/end-role.ts";
 import { nameStandIn } from "../../../functions/registry/seats/stand-in/name-stand-in.ts";
 import { openTask } from "../../../functions/work/home/open-task.ts";
@@ -50,7 +50,7 @@ describe("an alliance's own earlier award", () => {
 
 describe("an overdue signature", () => {
   const pages = async () => [
-    parsePage(await showNomination(deps, asDesk(anId("n", 1)))),
+    parsePage(await showDossier(deps, asDesk(anId("n", 1)))),
     parsePage(await showDecision(deps, asDesk(anId("d", 1)))),
   ];
 

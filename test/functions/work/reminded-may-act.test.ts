@@ -4,7 +4,7 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { listNominations } from "../../../functions/nominations/list/list-nominations.ts";
 import { showDecision } from "../../../functions/decisions/record/show-decision.ts";
-import { showNomination } from "../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { listDecisions } from "../../../functions/decisions/draft/list-decisions.ts";
 import { remindSigner } from "../../../functions/decisions/record/remind-signer.ts";
 import { showPendingSignatures } from "../../../functions/decisions/sign/to-sign.ts";
@@ -58,7 +58,7 @@ const useCases: readonly (readonly [{ readonly pattern: string }, UseCase])[] = 
   [routes.openTask, openTask],
   [routes.newNomination, startNomination],
   [routes.nominations, listNominations],
-  [routes.nomination, showNomination],
+  [routes.nomination, showDossier],
   [routes.submissions, submitSignedIn],
   [routes.newSession, openSessionRoute],
   [routes.decisions, listDecisions],

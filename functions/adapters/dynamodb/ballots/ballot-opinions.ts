@@ -1,4 +1,3 @@
-import { TransactWriteCommand } from "@aws-sdk/lib-dynamodb";
 import { WrittenOpinion } from "../../../../schemas/ballots/written-opinion.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
 import type { BallotBoxStore } from "../../../ports/votes/ballots.ts";
@@ -68,7 +67,7 @@ export const createOpinionMethods = (
       ...buildOutboxWrites(mails, now).map((write) => toTransactItem(workTable, write)),
     ];
     try {
-      await retryTransaction(() => client.send(new TransactWriteCommand({ TransactItems })));
+      await retryTransaction(() => client.transact({ TransactItems }));
       return "kept";
     } catch (error) {
       const [opinionReason, boxReason] = getCancellationReasons(error);

@@ -1,10 +1,8 @@
-import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import { paginateQuery, DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
 import type { Id } from "../../../../schemas/primitives.ts";
-import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
 import type { ItemKey } from "../keys.ts";
 import { createBatchReader, type ReadItem } from "../batch-reader.ts";
+import { createTableClient, type TableClient } from "../table-client.ts";
 
 export const boxKeyPrefixes = {
   marker: "VOTER#",
@@ -41,14 +39,14 @@ export const boxKeys = (sessionId: Id, round: number) => {
 
 /** The client, table name and batching item reader for the ballot table. */
 export type BallotTable = {
-  readonly client: DynamoDBDocumentClient;
+  readonly client: TableClient;
   readonly TableName: string;
   readonly read: ReadItem;
 };
 
 /** Stores that are given the same table read their items in one batch. */
 export function openBallotTable(TableName: string): BallotTable {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()));
+  const client = createTableClient();
   return { client, TableName, read: createBatchReader(client, TableName) };
 }
 
@@ -70,15 +68,17 @@ export const queryBoxItems = async <Schema extends z.ZodType>(
   prefix: string,
 ): Promise<z.output<Schema>[]> => {
   const items: z.output<Schema>[] = [];
-  const pages = paginateQuery(
-    { client },
-    {
+  let ExclusiveStartKey: Record<string, unknown> | undefined;
+  do {
+    const { Items = [], LastEvaluatedKey } = await client.query({
       TableName,
       ConsistentRead: true,
       KeyConditionExpression: "PK = :p AND begins_with(SK, :s)",
       ExpressionAttributeValues: { ":p": partition, ":s": prefix },
-    },
-  );
-  for await (const { Items = [] } of pages) items.push(...Items.map((item) => schema.parse(item)));
+      ExclusiveStartKey,
+    });
+    items.push(...Items.map((item) => schema.parse(item)));
+    ExclusiveStartKey = LastEvaluatedKey;
+  } while (ExclusiveStartKey);
   return items;
 };

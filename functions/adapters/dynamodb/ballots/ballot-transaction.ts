@@ -1,7 +1,6 @@
 import { TransactionCanceledException, type CancellationReason } from "@aws-sdk/client-dynamodb";
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { invalidateRequestCache } from "../../../platform/request-cache.ts";
 
 const maxAttempts = 16;
 const maxBackoffMs = 1000;
@@ -13,10 +12,7 @@ const maxBackoffMs = 1000;
 export const retryTransaction = async <Result>(write: () => Promise<Result>): Promise<Result> => {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await write().finally(() => {
-        // Ballot writes never change the registry, so its cached entries stay valid.
-        invalidateRequestCache(false);
-      });
+      return await write();
     } catch (error) {
       if (attempt === maxAttempts || !isRetryableCancellation(error)) throw error;
       await sleep(randomInt(1, Math.min(maxBackoffMs, 25 * 2 ** attempt)));

@@ -1,4 +1,3 @@
-import { PutCommand, TransactWriteCommand, UpdateCommand } from "@aws-sdk/lib-dynamodb";
 import { BallotBox, EncryptedBallot, VoterMarker } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Id } from "../../../../schemas/primitives.ts";
 import { NotFound, StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
@@ -71,53 +70,49 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
     const marker: VoterMarker = { sessionId, round, personId, ...(castFor && { how: castFor }) };
     const sealed: EncryptedBallot = { sessionId, round, id, envelope, stamp };
     const ifAbsent = { TableName, ConditionExpression: "attribute_not_exists(PK)" };
-    await client.send(
-      new TransactWriteCommand({
-        TransactItems: [
-          { Put: { ...ifAbsent, Item: { ...keys.marker(personId), ...marker } } },
-          { Put: { ...ifAbsent, Item: { ...keys.ballot(id), ...sealed } } },
-          {
-            Update: {
-              TableName,
-              Key: keys.box,
-              UpdateExpression: "SET #cast = #cast + :one",
-              ...buildBoxCondition(castFor, now),
-            },
+    await client.transact({
+      TransactItems: [
+        { Put: { ...ifAbsent, Item: { ...keys.marker(personId), ...marker } } },
+        { Put: { ...ifAbsent, Item: { ...keys.ballot(id), ...sealed } } },
+        {
+          Update: {
+            TableName,
+            Key: keys.box,
+            UpdateExpression: "SET #cast = #cast + :one",
+            ...buildBoxCondition(castFor, now),
           },
-          {
-            ConditionCheck: {
-              TableName,
-              Key: keys.mandate(personId),
-              ...buildMandateCondition(castFor),
-            },
+        },
+        {
+          ConditionCheck: {
+            TableName,
+            Key: keys.mandate(personId),
+            ...buildMandateCondition(castFor),
           },
-          {
-            ConditionCheck: {
-              TableName,
-              Key: keys.succession(personId),
-              ConditionExpression: "attribute_not_exists(PK)",
-            },
+        },
+        {
+          ConditionCheck: {
+            TableName,
+            Key: keys.succession(personId),
+            ConditionExpression: "attribute_not_exists(PK)",
           },
-          ...buildOutboxWrites(mails, now).map((write) => toTransactItem(workTable, write)),
-        ],
-      }),
-    );
+        },
+        ...buildOutboxWrites(mails, now).map((write) => toTransactItem(workTable, write)),
+      ],
+    });
   };
 
   const updateBox = async (sessionId: Id, round: number, change: BoxUpdate): Promise<BallotBox> => {
     try {
       const { Attributes } = await callAws(
-        client.send(
-          new UpdateCommand({
-            TableName,
-            Key: boxKeys(sessionId, round).box,
-            UpdateExpression: `SET ${change.set}`,
-            ConditionExpression: change.when,
-            ExpressionAttributeNames: change.names,
-            ExpressionAttributeValues: change.values,
-            ReturnValues: "ALL_NEW",
-          }),
-        ),
+        client.update({
+          TableName,
+          Key: boxKeys(sessionId, round).box,
+          UpdateExpression: `SET ${change.set}`,
+          ConditionExpression: change.when,
+          ExpressionAttributeNames: change.names,
+          ExpressionAttributeValues: change.values,
+          ReturnValues: "ALL_NEW",
+        }),
       );
       return BallotBox.parse(Attributes);
     } catch (error) {
@@ -140,9 +135,7 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
       const Item = { ...boxKeys(box.sessionId, box.round).box, ...box };
       try {
         await callAws(
-          client.send(
-            new PutCommand({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" }),
-          ),
+          client.put({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" }),
         );
       } catch (error) {
         if (!(error instanceof StaleWrite)) throw error; // The box was already created.

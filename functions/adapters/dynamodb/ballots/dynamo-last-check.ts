@@ -1,4 +1,3 @@
-import { UpdateCommand } from "@aws-sdk/lib-dynamodb";
 import * as z from "zod";
 import { Instant } from "../../../../schemas/primitives.ts";
 import type { LastCheckStore } from "../../../ports/operation.ts";
@@ -13,13 +12,13 @@ export const dynamoLastCheck = (table: BallotTable): LastCheckStore => {
   return {
     load: async () => (await getBoxItem(table, Row, lastCheckKey))?.checkedAt,
     save: async (checkedAt) => {
-      const update = new UpdateCommand({
+      const update = {
         TableName,
         Key: lastCheckKey,
         UpdateExpression: "SET checkedAt = :at",
         ExpressionAttributeValues: { ":at": checkedAt },
-      });
-      await callAws(client.send(update));
+      };
+      await callAws(client.update(update));
     },
   };
 };

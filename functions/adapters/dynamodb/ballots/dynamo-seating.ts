@@ -1,4 +1,4 @@
-import { TransactWriteCommand, type TransactWriteCommandInput } from "@aws-sdk/lib-dynamodb";
+import type { TransactWriteCommandInput } from "@aws-sdk/lib-dynamodb";
 import { Mandate, Succession, type BallotBox } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
@@ -41,7 +41,7 @@ export const dynamoSeating = (ballotTable: BallotTable, workTable: string): Seat
   const runSteps = async (steps: readonly TransactionStep[]): Promise<SeatingOutcome> => {
     const TransactItems = steps.map(({ write }) => write);
     try {
-      await retryTransaction(() => client.send(new TransactWriteCommand({ TransactItems })));
+      await retryTransaction(() => client.transact({ TransactItems }));
       return "done";
     } catch (error) {
       const failureOutcome =

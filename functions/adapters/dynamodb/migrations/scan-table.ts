@@ -1,11 +1,9 @@
-import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import { DynamoDBDocumentClient, ScanCommand } from "@aws-sdk/lib-dynamodb";
 import { deflateSync, inflateSync } from "node:zlib";
 import type * as z from "zod";
-import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
 import { ScanPosition } from "../../../../schemas/runtime/data-format.ts";
 import type { MigrationProgress } from "../../../ports/migrations.ts";
 import { callAws } from "../../aws-errors.ts";
+import { createTableClient } from "../table-client.ts";
 
 /** Selects rows by the beginnings of their keys. */
 type KeyPrefixes = {
@@ -46,7 +44,7 @@ export type TableScanner = {
 
 /** Reads the whole work table. Only migrations may do that. */
 export function tableScanner(TableName: string): TableScanner {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()));
+  const client = createTableClient();
 
   async function* readPages<Schema extends z.ZodType>(
     schema: Schema,
@@ -55,14 +53,14 @@ export function tableScanner(TableName: string): TableScanner {
   ) {
     let next = after;
     do {
-      const scan = new ScanCommand({
+      const scan = {
         TableName,
         ConsistentRead: true,
         FilterExpression: "begins_with(PK, :pk) AND begins_with(SK, :sk)",
         ExpressionAttributeValues: { ":pk": PK, ":sk": SK },
         ExclusiveStartKey: next,
-      });
-      const { Items = [], LastEvaluatedKey } = await callAws(client.send(scan));
+      };
+      const { Items = [], LastEvaluatedKey } = await callAws(client.scan(scan));
       next = ScanPosition.shape.after.parse(LastEvaluatedKey);
       yield { rows: Items.map((item) => schema.parse(item)), next };
     } while (next !== undefined);
@@ -70,8 +68,8 @@ export function tableScanner(TableName: string): TableScanner {
 
   return {
     isEmpty: async () => {
-      const scan = new ScanCommand({ TableName, ConsistentRead: true, Limit: 1 });
-      const { Items = [] } = await callAws(client.send(scan));
+      const scan = { TableName, ConsistentRead: true, Limit: 1 };
+      const { Items = [] } = await callAws(client.scan(scan));
       return Items.length === 0;
     },
 

@@ -7,8 +7,7 @@ import { entryKeys } from "./entry-keys.ts";
 
 export const createLegalChangeMethods = (
   table: WorkTable,
-): Pick<Registry, "findLegalChange" | "listLegalChanges" | "saveLegalChange"> => ({
-  findLegalChange: (number) => table.get(LegalChange, entryKeys.legalChange(number)),
+): Pick<Registry, "listLegalChanges" | "saveLegalChange"> => ({
   listLegalChanges: () => table.queryAll(LegalChange, { partition: entryKeys.legalChange(0).PK }),
   saveLegalChange: (change, { actor, facts }) =>
     writeWithSeatLog(table, () =>

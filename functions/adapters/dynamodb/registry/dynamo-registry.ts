@@ -11,7 +11,6 @@ import type { Clock } from "../../../ports/system.ts";
 import { createJoinRequestMethods } from "../seats/join-requests.ts";
 import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { createAllianceFinder, createHolderReader } from "./hinted-reads.ts";
 import { createSeasonMethods } from "./dynamo-seasons.ts";
 import {
   registryBatchSize,
@@ -79,7 +78,8 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
   const listSeatsByOrganisation = (organisationId: string) =>
     loadSeats(keys.organisationSeats(organisationId));
 
-  const listHolders = createHolderReader(listSeatsByOrganisation, attachPeople);
+  const listHolders = async (organisationId: string, isWanted: (seat: PersonRole) => boolean) =>
+    attachPeople((await listSeatsByOrganisation(organisationId)).filter(isWanted));
 
   const listSeatsByPerson = async (personId: string, day: string) =>
     (await loadSeats(keys.personSeats(personId))).filter((seat) => isInForce(seat, day));
@@ -119,7 +119,14 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       return { ...page, items: page.items.filter((entry) => isInForce(entry, day)) };
     },
     ...createUnitNameMethods(table),
-    findAllianceByProvince: createAllianceFinder(table),
+    findAllianceByProvince: async (province, day) => {
+      const alliances = await table.queryAll(Organisation, {
+        index: "byPlace",
+        partition: indexPartitions.placeOfProvince(province),
+        prefix: "provincial-alliance#",
+      });
+      return alliances.find((alliance) => isInForce(alliance, day));
+    },
     findPerson,
     findPeople,
     findPersonByEmail,

@@ -53,9 +53,9 @@ const dependencies = [
  */
 export async function freezeNomination(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer, seat, method, params, form }: AuthorisedRequest,
+  { pageContext, viewer, seat, method, params, form }: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
-  const nomination = await loadReadableNomination(deps, viewer, params["id"]);
+  const nomination = await loadReadableNomination(deps, viewer, params.id);
   const isInProgress = nomination.state === "in-stage" || nomination.state === "returned";
   const formFor = (act: FreezeActionName) =>
     freezeForm(pageContext.language, act, toLocalDate(deps.clock.now()));

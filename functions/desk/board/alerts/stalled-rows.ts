@@ -10,7 +10,6 @@ import type { WaitDeps, WaitOptions } from "../../../work/stalls/load-waits.ts";
 import {
   type DossierWait,
   isWithinGrace,
-  stalledVisit,
   detectStall,
   findCurrentStall,
 } from "../../../work/stalls/stall.rules.ts";
@@ -79,13 +78,7 @@ export async function loadRecordedRows(
   stalls: readonly Stall[],
   surroundings: Surroundings,
 ): Promise<DeskRow[]> {
-  const [found] = await Promise.all([
-    deps.nominations.findMany(stalls.map(({ nominationId }) => nominationId)),
-    // Prefetch: building the rows reads these from the request cache.
-    deps.nominations.findCurrentStages(
-      stalls.map((stall) => ({ id: stall.nominationId, visit: stalledVisit(stall) })),
-    ),
-  ]);
+  const found = await deps.nominations.findMany(stalls.map(({ nominationId }) => nominationId));
   const unchanged = found.filter((nomination) => findCurrentStall(stalls, nomination));
   return loadRowsWithStalls(deps, unchanged, surroundings, stalls);
 }

@@ -34,10 +34,10 @@ type ConfirmationDeps = DepsFrom<typeof dependencies>;
  */
 export async function askToConfirm(
   deps: ConfirmationDeps,
-  request: SignedInRequest,
+  request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { viewer, params, method } = request;
-  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params["id"]);
+  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   if (!nomination.writing)
     throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
   const nominationUrl = routes.nomination(nomination.id);
@@ -86,6 +86,5 @@ const buildConfirmationMails = async (
 export const handler = page({
   name: "ask-to-confirm",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, askToConfirm),
 });

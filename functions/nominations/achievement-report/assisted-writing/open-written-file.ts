@@ -22,12 +22,12 @@ async function openWrittenFile(
     token,
     params,
     pageContext,
-  }: Pick<PageRequest, "params" | "pageContext"> & { readonly token: string },
+  }: Pick<PageRequest<{ file: string }>, "params" | "pageContext"> & { readonly token: string },
 ): Promise<Reply> {
   const resolved = await resolveLink(deps, token, "facts");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const dossierFiles = await deps.nominations.listFiles(resolved.link.subjectId);
-  const file = dossierFiles.find(({ id }) => id === params["file"]);
+  const file = dossierFiles.find(({ id }) => id === params.file);
   if (file?.state !== "accepted")
     throw new NotFound(`The requested file was not found in nomination ${resolved.link.subjectId}`);
   return fileReply(file, await deps.files.createViewUrl(file));

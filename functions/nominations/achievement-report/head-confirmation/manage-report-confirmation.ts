@@ -2,7 +2,6 @@ import { generatedSlots } from "../../../../schemas/catalogue/documents/slots.ts
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { PersonRole } from "../../../../schemas/registry/registry.ts";
-import * as providers from "../../../adapters/providers.ts";
 import { inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
@@ -40,10 +39,10 @@ import type { StateOf } from "../../../platform/forms/form.rules.ts";
  */
 export async function manageReportConfirmation(
   deps: ConfirmationDeps,
-  request: SignedInRequest,
+  request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { viewer, params, method, form, query } = request;
-  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params["id"]);
+  const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   const nominationUrl = routes.nomination(nomination.id);
   if (!isEditable(nomination)) return seeOther(`${nominationUrl}?said=sealed`);
   const toPrint = generatedSlots.find((slot) => slot === query.get("print"));
@@ -211,6 +210,5 @@ const showDocuments = async (
 export const handler = page({
   name: "manage-report-confirmation",
   for: audiences.dossierReaders,
-  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(confirmationProviders, manageReportConfirmation),
 });

@@ -25,9 +25,9 @@ const dependencies = [
  */
 export async function printSubmissionLetter(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params, pageContext }: SignedInRequest,
+  { viewer, params, pageContext }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
-  const { nomination } = await loadNominationForAuthor(deps, viewer, params["id"]);
+  const { nomination } = await loadNominationForAuthor(deps, viewer, params.id);
   const { texts } = buildChecklist({ nomination, files: [] });
   const isIncomplete = texts.some(({ state }) => state === "missing");
   if (isIncomplete || !pagePathname(pageContext).endsWith(".pdf")) {

@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import type { Reply } from "../../../platform/reply.ts";
 import { showDeadLink } from "../../../auth/dead-link.ts";
-import { reviewAddressFromParams } from "../resolve-review-link.ts";
+import { type ReviewParams, reviewAddressFromParams } from "../resolve-review-link.ts";
 import {
   redirectToSubmissionFile,
   redirectToSubmittedFile,
@@ -15,7 +15,10 @@ import { sharedDocumentsSegment, redirectToSharedDocument } from "./redirect-to-
 import { loadLinkedDossier } from "../load-review-content.ts";
 import { parseSubmissionFileName } from "../../province-submission/province-submission.rules.ts";
 
-type LinkRequest = Pick<PageRequest, "params" | "pageContext" | "query"> & {
+type LinkRequest = Pick<
+  PageRequest<ReviewParams & { file: string }>,
+  "params" | "pageContext" | "query"
+> & {
   readonly token: string;
 };
 
@@ -38,11 +41,10 @@ export async function openReviewedFile(
 ): Promise<Reply> {
   const { token, params, pageContext } = request;
   const open = fileOpenerFor(deps, request);
-  if (params["seen"] === sharedDocumentsSegment)
-    return redirectToSharedDocument(deps, request, open);
+  if (params.seen === sharedDocumentsSegment) return redirectToSharedDocument(deps, request, open);
   const review = await loadReview(deps, reviewAddressFromParams(token, params));
   if (review.outcome === "dead") return showDeadLink(deps, pageContext, review.why);
-  const submissionFile = parseSubmissionFileName(params["file"]);
+  const submissionFile = parseSubmissionFileName(params.file);
   if (submissionFile)
     return redirectToSubmissionFile(
       deps,
@@ -51,7 +53,7 @@ export async function openReviewedFile(
       open,
     );
   const { dossier, files } = await loadLinkedDossier(deps, review);
-  return redirectToSubmittedFile(deps, dossier, files, params["file"], open);
+  return redirectToSubmittedFile(deps, dossier, files, params.file, open);
 }
 
 export const handler = page({

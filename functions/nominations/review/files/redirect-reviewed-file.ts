@@ -12,7 +12,9 @@ import { buildReviewPath, reviewPathOfLink } from "../../stages/waiting.rules.ts
 import { loadReviewingSeats, loadPendingWork } from "../../stages/pending-work.ts";
 import { loadReview } from "../load-review.ts";
 
-type LinkRequest = Pick<PageRequest, "pageContext" | "params"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest<{ file: string }>, "pageContext" | "params"> & {
+  readonly token: string;
+};
 
 const dependencies = [providers.clock, providers.links, providers.nominations, providers.registry];
 
@@ -26,7 +28,7 @@ export async function redirectReviewedFile(
 ): Promise<Reply> {
   const link = await deps.links.find(token);
   if (link?.purpose !== "review") throw new NotFound("No review link was found for the token");
-  const fileId = params["file"] ?? "";
+  const fileId = params.file;
   const ownPath = reviewPathOfLink(link);
   const resolved =
     ownPath === undefined

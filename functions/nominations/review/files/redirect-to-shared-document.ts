@@ -12,7 +12,10 @@ import type { FileOpener } from "../../../platform/http/file-reply.ts";
  */
 export const sharedDocumentsSegment = "all";
 
-type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
+type LinkRequest = Pick<
+  PageRequest<{ nomination: string; file: string }>,
+  "params" | "pageContext"
+> & { readonly token: string };
 
 /** Redirects a reviewer to a document shared by everyone on a people list. */
 export async function redirectToSharedDocument(
@@ -25,9 +28,9 @@ export async function redirectToSharedDocument(
 ): Promise<Reply> {
   const resolved = await resolveReviewerLink(deps, token);
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
-  const { list } = await loadListForReviewer(deps, resolved.link, params["nomination"]);
+  const { list } = await loadListForReviewer(deps, resolved.link, params.nomination);
   const listFiles = await deps.peopleLists.listFiles(list.id);
-  const file = listFiles.find(({ id, removed }) => id === params["file"] && !removed);
+  const file = listFiles.find(({ id, removed }) => id === params.file && !removed);
   if (file?.state !== "accepted")
     throw new NotFound(`The requested file was not found in people list ${list.id}`);
   return open(file, await deps.files.createViewUrl(file));

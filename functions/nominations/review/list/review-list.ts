@@ -36,7 +36,10 @@ const dependencies = [
 
 type ReviewListDeps = DepsFrom<typeof dependencies>;
 
-type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "params" | "query"> & {
+type LinkRequest = Pick<
+  PageRequest<{ nomination: string }>,
+  "method" | "form" | "pageContext" | "params" | "query"
+> & {
   readonly token: string;
 };
 
@@ -53,7 +56,7 @@ export async function reviewPeopleList(
 ): Promise<Reply> {
   const resolved = await resolveReviewerLink(deps, token);
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
-  const content = await loadListReviewContent(deps, resolved.link, params["nomination"]);
+  const content = await loadListReviewContent(deps, resolved.link, params.nomination);
   const { pendingReviews, answeredCount } = content;
   const [first] = pendingReviews;
   if (!first)

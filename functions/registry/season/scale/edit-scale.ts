@@ -26,12 +26,12 @@ const dependencies = [providers.makeWorkbook, providers.readTable, providers.reg
  */
 export async function editScale(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ year: string; cluster: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, method, params, path, query, form, readUpload } = request;
   const { registry } = deps;
-  const year = Number(params["year"]);
-  const id = params["cluster"] ?? "";
+  const year = Number(params.year);
+  const id = params.cluster;
   const cluster = Number.isInteger(year) ? await registry.findCluster(id, year) : undefined;
   const seat =
     cluster &&

@@ -45,9 +45,12 @@ type AppointDeps = DepsFrom<typeof dependencies>;
  * Assigns roles to a person without replacing a current holder. A decision-making or voting role
  * needs a second approval, except during the initial setup of the system.
  */
-export async function appointPerson(deps: AppointDeps, request: SignedInRequest): Promise<Reply> {
+export async function appointPerson(
+  deps: AppointDeps,
+  request: SignedInRequest<{ organisation: string }>,
+): Promise<Reply> {
   const { pageContext, viewer, params, query, form } = request;
-  const organisation = await loadManagedOrganisation(deps, viewer, params["organisation"] ?? "");
+  const organisation = await loadManagedOrganisation(deps, viewer, params.organisation);
   const administrator = findViewerSeat(viewer, ["administrator"]);
   const roles = assignableRoles(organisation, administrator !== undefined);
   const actingSeat = administrator ?? findViewerSeat(viewer, ["desk", "reviewer"]);

@@ -37,11 +37,11 @@ const maxDrafts = 20;
  */
 export async function endRole(
   deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
+  request: SignedInRequest<{ role: string; organisation: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, method, params, form } = request;
   const { registry, clock } = deps;
-  const seatParams = { role: params["role"], organisationId: params["organisation"] };
+  const seatParams = { role: params.role, organisationId: params.organisation };
   const { data: seat } = Seat.safeParse(seatParams);
   if (!seat) throw new NotFound("The path does not name a valid seat");
   const { role, organisationId } = seat;

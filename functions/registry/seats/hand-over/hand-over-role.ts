@@ -43,9 +43,12 @@ type HandOverDeps = DepsFrom<typeof dependencies>;
  * Hands a role and its pending work over to a successor, effective today. For a decision-making or
  * voting role this only creates a proposal, which needs a second approval.
  */
-export async function handOverRole(deps: HandOverDeps, request: AuthorisedRequest): Promise<Reply> {
+export async function handOverRole(
+  deps: HandOverDeps,
+  request: AuthorisedRequest<{ role: string; organisation: string }>,
+): Promise<Reply> {
   const { pageContext, viewer, seat: administrator, method, params, form } = request;
-  const seatParams = { role: params["role"], organisationId: params["organisation"] };
+  const seatParams = { role: params.role, organisationId: params.organisation };
   const { data: seat } = Seat.safeParse(seatParams);
   if (!seat) throw new NotFound("The path does not name a valid seat");
   const [organisation, holders, needsApproval, approvalProps] = await Promise.all([

@@ -16,7 +16,10 @@ import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.p
 import { cancelSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
-type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
+type ActionRequest = Pick<
+  SignedInRequest<{ id: string }>,
+  "method" | "params" | "form" | "pageContext" | "viewer"
+>;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -31,7 +34,7 @@ export async function cancelSessionRoute(
   deps: DepsFrom<typeof dependencies>,
   { method, params, form, pageContext, viewer }: ActionRequest,
 ): Promise<Reply> {
-  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const session = await loadManagedSession(deps, viewer, params.id);
   const { closed, cancel } = sessionActionMessages[pageContext.language];
   const definition = cancelSessionForm(pageContext.language);
   const parsed = definition.parse(form);
@@ -136,6 +139,5 @@ const resumeAsCancelled = async (
 export const handler = page({
   name: "cancel-session",
   for: audiences.sessionOrganisers,
-  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, cancelSessionRoute),
 });

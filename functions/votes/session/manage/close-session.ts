@@ -13,7 +13,10 @@ import { loadPendingBallots } from "../../turnout/pending-ballots.ts";
 import { CloseSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
-type ActionRequest = Pick<SignedInRequest, "method" | "params" | "pageContext" | "viewer">;
+type ActionRequest = Pick<
+  SignedInRequest<{ id: string }>,
+  "method" | "params" | "pageContext" | "viewer"
+>;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -33,7 +36,7 @@ export async function closeSessionRoute(
   deps: DepsFrom<typeof dependencies>,
   { method, params, pageContext, viewer }: ActionRequest,
 ): Promise<Reply> {
-  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const session = await loadManagedSession(deps, viewer, params.id);
   const { closed, close } = sessionActionMessages[pageContext.language];
   const showRefusal = (title: string, next: string) =>
     htmlReply(pageContext, SessionActionRefusedPage, { session, title, next }, 409);
@@ -97,6 +100,5 @@ const resumeAsClosed = async (
 export const handler = page({
   name: "close-session",
   for: audiences.sessionOrganisers,
-  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, closeSessionRoute),
 });

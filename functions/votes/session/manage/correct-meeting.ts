@@ -20,9 +20,9 @@ const dependencies = [providers.clock, providers.registry, providers.sessions];
  */
 export async function correctMeeting(
   deps: DepsFrom<typeof dependencies>,
-  { method, params, pageContext, viewer, form }: SignedInRequest,
+  { method, params, pageContext, viewer, form }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
-  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const session = await loadManagedSession(deps, viewer, params.id);
   const definition = meetingForm(pageContext.language, session.electorate);
   const storedInput = (latest: Session) => toMeetingInput(withCorrectedMeeting(latest).meeting);
   const show = (latest: Session, state: FormState, status: number) => {
@@ -55,6 +55,5 @@ export async function correctMeeting(
 export const handler = page({
   name: "correct-meeting",
   for: audiences.sessionOrganisers,
-  prefetch: ({ params: { id = "" } }) => providers.sessions.get().find(id),
   run: inject(dependencies, correctMeeting),
 });

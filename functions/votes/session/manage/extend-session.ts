@@ -18,7 +18,10 @@ import { ExtendSessionPage, SessionActionRefusedPage } from "./session-actions.p
 import { extendSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
-type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
+type ActionRequest = Pick<
+  SignedInRequest<{ id: string }>,
+  "method" | "params" | "form" | "pageContext" | "viewer"
+>;
 
 const defaultExtensionDays = 2;
 
@@ -38,7 +41,7 @@ export async function extendSessionRoute(
   request: ActionRequest,
 ): Promise<Reply> {
   const { params, pageContext, viewer } = request;
-  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const session = await loadManagedSession(deps, viewer, params.id);
   const { closesAt: from } = session;
   const showRefusal = () =>
     htmlReply(
@@ -122,6 +125,5 @@ const resumeAsExtended = async (
 export const handler = page({
   name: "extend-session",
   for: audiences.sessionOrganisers,
-  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, extendSessionRoute),
 });

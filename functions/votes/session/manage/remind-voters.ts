@@ -44,7 +44,10 @@ const dependencies = [
   providers.sessions,
 ];
 
-type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
+type ActionRequest = Pick<
+  SignedInRequest<{ id: string }>,
+  "method" | "params" | "form" | "pageContext" | "viewer"
+>;
 
 /**
  * Handles reminding the members to vote. GET explains the action; POST sends the emails,
@@ -54,7 +57,7 @@ export async function remindVotersRoute(
   deps: Parameters<typeof remindVoters>[0],
   { method, params, form, pageContext, viewer }: ActionRequest,
 ): Promise<Reply> {
-  const session = await loadManagedSession(deps, viewer, params["id"]);
+  const session = await loadManagedSession(deps, viewer, params.id);
   const showRefusal = () =>
     htmlReply(
       pageContext,
@@ -220,6 +223,5 @@ const remindVoter = async (
 export const handler = page({
   name: "remind-voters",
   for: audiences.sessionOrganisers,
-  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, remindVotersRoute),
 });

@@ -16,9 +16,9 @@ const dependencies = [...ownBallotDependencies, providers.mailer, providers.publ
  */
 export async function resendBallotLink(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params }: Pick<SignedInRequest, "params" | "viewer">,
+  { viewer, params }: Pick<SignedInRequest<{ id: string }>, "params" | "viewer">,
 ): Promise<Reply> {
-  const { session, voter } = await loadOwnBallot(deps, viewer, params["id"]);
+  const { session, voter } = await loadOwnBallot(deps, viewer, params.id);
   const { id, round } = session;
   if (!voter) return seeOther(routes.session(id));
   const now = deps.clock.now();
@@ -35,6 +35,5 @@ export async function resendBallotLink(
 export const handler = page({
   name: "resend-ballot-link",
   for: "anyone-signed-in",
-  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, resendBallotLink),
 });

@@ -71,6 +71,5 @@ export async function listSessions(
 export const handler = page({
   name: "list-sessions",
   for: "anyone-signed-in",
-  prefetch: () => providers.operation.get().load(),
   run: inject(dependencies, listSessions),
 });

@@ -15,7 +15,10 @@ import { listUnreachedNames } from "../../turnout/unreached.rules.ts";
 import { SessionPage, type SessionAction } from "./session.page.tsx";
 import { findSilence } from "../../turnout/silence.rules.ts";
 
-type SessionPageRequest = Pick<SignedInRequest, "params" | "query" | "pageContext" | "viewer">;
+type SessionPageRequest = Pick<
+  SignedInRequest<{ id: string }>,
+  "params" | "query" | "pageContext" | "viewer"
+>;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -31,7 +34,7 @@ export async function showSession(
   deps: DepsFrom<typeof dependencies>,
   { params, query, pageContext, viewer }: SessionPageRequest,
 ): Promise<Reply> {
-  const { session, season, clusters } = await loadVisibleSession(deps, viewer, params["id"]);
+  const { session, season, clusters } = await loadVisibleSession(deps, viewer, params.id);
   const mayRun = mayManageSession(viewer, session, clusters);
   const [box, opinions, mandates, management, mails] = await Promise.all([
     deps.ballotBoxes.find(session.id, session.round),
@@ -100,6 +103,5 @@ const parseConfirmedAction = (query: URLSearchParams): SessionAction | undefined
 export const handler = page({
   name: "show-session",
   for: "anyone-signed-in",
-  prefetch: ({ params: { id = "" } }) => providers.sessions.get().find(id),
   run: inject(dependencies, showSession),
 });

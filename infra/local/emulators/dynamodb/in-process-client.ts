@@ -101,18 +101,6 @@ const errorClasses = new Map<string, typeof DatabaseError>([
 /** Returns the client unchanged, since it already marshals plain values. */
 export const DynamoDBDocumentClient = { from: (client: DynamoDBClient): DynamoDBClient => client };
 
-export async function* paginateQuery(
-  { client }: { readonly client: DynamoDBClient },
-  input: Fields,
-): AsyncGenerator<Fields> {
-  let ExclusiveStartKey: unknown;
-  do {
-    const page = await client.send(new QueryCommand({ ...input, ExclusiveStartKey }));
-    yield page;
-    ExclusiveStartKey = page["LastEvaluatedKey"];
-  } while (ExclusiveStartKey !== undefined);
-}
-
 /** The SDK's `unmarshall` takes several times as long, because it lists the entries of each value. */
 function unmarshall(attributes: Record<string, AttributeValue>): Fields {
   const item: Record<string, unknown> = {};

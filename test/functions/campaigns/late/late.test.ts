@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { buildPledgeInvitations } from "../../../../functions/campaigns/pledge-invitations.ts";
 import { admitLate } from "../../../../functions/campaigns/late/admit-late.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
 import { setSeasonDays } from "../../../../functions/registry/season/set-season-days.ts";
@@ -34,7 +34,7 @@ const nominateForFlag = (number: number, overrides: Readonly<Record<string, stri
     ...overrides,
   });
 const showPage = async (id: string) =>
-  parsePage(await showNomination(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } })));
+  parsePage(await showDossier(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } })));
 
 describe("a season whose campaign has a registration", () => {
   it("accepts nominations for annual titles only from units that have pledged, and explains how to pledge", async () => {

@@ -11,7 +11,7 @@ import { requestSignature } from "../../../../functions/decisions/sign/request-s
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { freezeNomination } from "../../../../functions/desk/actions/freeze/freeze-nomination.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -37,7 +37,7 @@ afterEach(() => deps.close());
 const decision = async () => (await deps.decisions.find(id))!;
 const request = (recordId = id) => aSignedInRequest(desk, { params: { id: recordId } });
 const readTrace = async (number: number) =>
-  parsePage(await showNomination(deps, request(anId("n", number))));
+  parsePage(await showDossier(deps, request(anId("n", number))));
 
 /** Checks that the desk's pages, the chairman's page and his next email name the same day. */
 const expectDeadlineEverywhere = async (day: string) => {
@@ -119,7 +119,7 @@ it("reports that no reminder was sent when nobody can sign", async () => {
 it("offers no reminder while every signer has a conflict of interest", async () => {
   deps.setNow("2022-10-25T03:00:00.000Z");
   const listOffers = async () =>
-    [await showNomination(deps, request(anId("n", 1))), await showDesk(deps, request())].map(
+    [await showDossier(deps, request(anId("n", 1))), await showDesk(deps, request())].map(
       ({ body }) => String(body).includes(`action="/decisions/${id}/remind"`),
     );
   expect(await listOffers()).toEqual([true, true]);

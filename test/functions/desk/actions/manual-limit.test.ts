@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from "vitest";
 import { remindHolder } from "../../../../functions/desk/actions/remind-holder.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -42,7 +42,7 @@ it("counts reminders by hand and automatic ones together, and tells the desk whe
   expect(outcomes).toEqual(["reminded", "reminded", "enough"]);
   expect(countMailsTo("lan"), "the request and three reminders").toBe(4);
   const query = new URLSearchParams({ said: "enough" });
-  const page = await showNomination(
+  const page = await showDossier(
     deps,
     aSignedInRequest(signedInAs("desk"), { params: { id }, query }),
   );

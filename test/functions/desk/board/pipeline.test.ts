@@ -2,7 +2,7 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { countSheets, countSwept } from "../../../../functions/desk/board/pipeline.rules.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -52,7 +52,7 @@ it("shows a late holder's phone to the desk, and not to the cooperative", async 
   );
   const openDossier = async (personId: string) => {
     const request = aSignedInRequest(signedInAs(personId), { params: { id: anId("n", 1) } });
-    return String((await showNomination(deps, request)).body);
+    return String((await showDossier(deps, request)).body);
   };
   expect(await openDossier("admin")).toContain("tel:0912345678");
   expect(await openDossier("hoa")).not.toContain("0912");

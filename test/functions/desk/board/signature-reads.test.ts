@@ -2,7 +2,7 @@ import { it, onTestFinished } from "vitest";
 import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -27,6 +27,6 @@ it("checks the signers' conflicts of interest within the read budget", async () 
   const request = aSignedInRequest(signedInAs("desk"), { params: { id: anId("n", 1) } });
   await expectFewReads(deps, meter, {
     board: () => showDesk(stores, request),
-    trace: () => showNomination(stores, request),
+    trace: () => showDossier(stores, request),
   });
 });

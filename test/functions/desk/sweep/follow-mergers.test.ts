@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { loadWaitingListWithHistory } from "../../../../functions/votes/session/session-nominations.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -39,7 +39,7 @@ it("holds a nomination without a cluster at the desk, and forwards it once the c
     String((await showDesk(deps, aSignedInRequest(signedInAs("desk"), { path: "/desk" }))).body),
     String(
       (
-        await showNomination(
+        await showDossier(
           deps,
           aSignedInRequest(signedInAs("desk"), { params: { id: anId("n", 1) } }),
         )

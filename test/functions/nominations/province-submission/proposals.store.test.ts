@@ -1,6 +1,6 @@
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { packBundle } from "../../../../functions/reports/bundle/pack-bundle.ts";
+import { packBundle } from "../../../../functions/reports/bundle/pack-next-part.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";

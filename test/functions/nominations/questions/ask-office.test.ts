@@ -6,8 +6,8 @@ import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-que
 import { answerForOffice } from "../../../../functions/nominations/questions/answer-for-office.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
 import { handleQuestionsPage } from "../../../../functions/nominations/questions/handle-questions-page.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import {
   aReviewRequest,
@@ -44,7 +44,7 @@ const answer = async (fields?: Readonly<Record<string, string>>, index = 0) => {
 const signer = { name: "Trần Văn Thuế", position: "Phó Chi cục trưởng" };
 const nominationText = async (who: string) =>
   parsePage(
-    await showNomination(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
+    await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
   ).text;
 const reviewText = async () =>
   parsePage(await reviewDossier(deps, aReviewRequest(deps.tokens("lan")[0] ?? ""))).text;

@@ -3,8 +3,8 @@ import { sendReminders as remindAll } from "../../../../functions/desk/actions/r
 import { answerQuestionsByLink } from "../../../../functions/nominations/questions/answer-by-link.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
 import { handleQuestionsPage } from "../../../../functions/nominations/questions/handle-questions-page.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import {
   aReviewRequest,
   aSignedInRequest,
@@ -35,7 +35,7 @@ const answer = async (fields?: Readonly<Record<string, string>>) =>
   );
 const showPageAs = async (who: string) =>
   parsePage(
-    await showNomination(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
+    await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
   );
 
 describe("a question to the unit", () => {

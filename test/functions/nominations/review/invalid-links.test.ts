@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { recordAnswerAndResume } from "../../../../functions/nominations/stages/answer-stage.ts";
 import { openReviewedFile } from "../../../../functions/nominations/review/files/open-reviewed-file.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

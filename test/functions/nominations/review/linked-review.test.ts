@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerLinkedReview } from "../../../../functions/nominations/review/answer-linked-review.ts";
 import { redirectReviewedFile } from "../../../../functions/nominations/review/files/redirect-reviewed-file.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
 import { buildReviewPath } from "../../../../functions/nominations/stages/waiting.rules.ts";
 import { linkTokenPlaceholder } from "../../../../schemas/messaging/mail.ts";

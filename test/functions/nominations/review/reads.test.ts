@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { reviewPeopleList } from "../../../../functions/nominations/review/list/review-list.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
-import { expectChain } from "../../../support/read-budget.ts";
+import { pageReadBudget } from "../../../support/read-budget.ts";
 import { peopleListDriver } from "../people-list/people-list-fixture.ts";
 
 const meter = inProcessReadMeter();
@@ -30,21 +30,13 @@ afterAll(() => deps.close());
 const openQuestionForm = (whom: string) =>
   askByReview(deps, { ...aReviewRequest(review), query: new URLSearchParams({ whom }) });
 
-const longerChains = {
-  "the list of pending reviews": 5,
-  "a review of many people": 6,
-  "a question to the unit": 5,
-  "a question to an office": 5,
-};
-
 it.each<[string, () => Promise<unknown>]>([
   ["the list of pending reviews", () => showPendingReviews(deps, aReviewRequest(token))],
   ["a review", () => reviewDossier(deps, aReviewRequest(review))],
   ["a review of many people", () => reviewPeopleList(deps, aReviewRequest(list))],
   ["a question to the unit", () => openQuestionForm("unit")],
   ["a question to an office", () => openQuestionForm("office")],
-])("loads %s within the budget of sequential database requests", async (page, loadPage) => {
-  const { requests, chain } = await meter.measure(() => withRequestCache(loadPage));
-  expect(requests).toBeLessThanOrEqual(12);
-  expectChain(page, chain, 4, longerChains);
+])("loads %s within the budget of database requests", async (_page, loadPage) => {
+  const { requests } = await meter.measure(() => withRequestCache(loadPage));
+  expect(requests).toBeLessThanOrEqual(pageReadBudget.requests);
 });

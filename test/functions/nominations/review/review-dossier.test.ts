@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { handleStageTimeout } from "../../../../functions/nominations/stages/wait.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -2,7 +2,7 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-nomination.ts";
 import { isFrozen } from "../../../../functions/nominations/eligibility/freeze.rules.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { submitDossier } from "../../../../functions/nominations/submit/submit-dossier.ts";
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
 import type { PersonRole } from "../../../../schemas/registry/registry.ts";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openReviewedFile } from "../../../../functions/nominations/review/files/open-reviewed-file.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { reviewPeopleList } from "../../../../functions/nominations/review/list/review-list.ts";
 import { buildReviewPath } from "../../../../functions/nominations/stages/waiting.rules.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";

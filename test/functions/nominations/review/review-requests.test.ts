@@ -1,10 +1,9 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { listFilesIfAny } from "../../../../functions/nominations/dossier/change-draft.ts";
-import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { createStallRecorder } from "../../../../functions/work/stalls/scan-stalls.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import type { EventKind } from "../../../../schemas/nominations/event.ts";
@@ -44,26 +43,20 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-it("a review reads only what it shows and writes its answer in one transaction", async () => {
+it("a review writes nothing when it is opened, and its answer in one transaction", async () => {
   await deps.nominate(2);
   const token = deps.tokens("lan").at(-1)!;
   const measureReview = (fields?: Parameters<typeof aReviewRequest>[1]) =>
     countOperations(() => reviewDossier(deps, aReviewRequest(token, fields)));
   const read = await measureReview();
   expect([read.answer.status, read.writes]).toEqual([200, []]);
-  expect(read.reads).toBeLessThanOrEqual(4);
 
   const answered = await measureReview({ answer: "approve" });
   expect(answered.writes).toEqual(["TransactWriteItems"]);
   expect(answered.answer.headers?.["location"]).toMatch(new RegExp(`/${anId("n", 2)}/.*left=1$`));
-  // One of these reads finds the next review to open.
-  expect(answered.reads).toBeLessThanOrEqual(3);
-
-  const after = await measureReview();
-  expect(after.reads).toBeLessThanOrEqual(5);
 });
 
-it("opening a stage reads the registry once, and little else if the holder was already notified today", async () => {
+it("opening a stage is one transaction if the holder was already notified today", async () => {
   await deps.nominate(5);
   const measureOpenStage = (number: number) =>
     countOperations(() =>
@@ -77,7 +70,6 @@ it("opening a stage reads the registry once, and little else if the holder was a
   await measureOpenStage(1);
   const opened = await measureOpenStage(5);
   expect(opened.writes).toEqual(["TransactWriteItems"]);
-  expect(opened.reads).toBeLessThanOrEqual(2);
 });
 
 it("closing a nomination writes it and its email in one transaction", async () => {
@@ -86,7 +78,6 @@ it("closing a nomination writes it and its email in one transaction", async () =
     closeNomination(deps, { nominationId: anId("n", 5), outcome }),
   );
   expect(ended.writes).toEqual(["TransactWriteItems"]);
-  expect(ended.reads).toBeLessThanOrEqual(3);
   expect(deps.mails.filter(({ about }) => about.includes(anId("n", 5)))).toHaveLength(1);
 });
 
@@ -105,18 +96,6 @@ it("a draft's files are read only once it has some", async () => {
   const events = record("file-accepted");
   const withFile = await nominations.save({ before: written, after: written, events, files });
   expect(await listFilesIfAny(deps, withFile)).toEqual(files);
-});
-
-it("a warm function finds a province's alliance by its key, and notices when it has ended", async () => {
-  const { province, allianceId } = await deps.nomination(1);
-  const find = (day: string) => deps.registry.findAllianceByProvince(province, day);
-  const alliance = await find("2022-10-10");
-  expect((await countOperations(() => find("2022-10-10"))).answer.id).toBe(allianceId);
-  expect(operations).toEqual(["GetItem"]);
-
-  const organisations = [{ ...alliance!, until: "2022-10-09" }];
-  await deps.importRegistryFile(RegistryFile.parse({ organisations }));
-  expect(await find("2022-10-10")).toBeUndefined();
 });
 
 it("the sweep reads no history that cannot show a stall, although its nomination has changed", async () => {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { checkScores } from "../../../../functions/nominations/scores/check-scores.ts";
 import { openScoredFile } from "../../../../functions/nominations/scores/open-scored-file.ts";
 import { pickCrossChecker } from "../../../../functions/nominations/scores/scores.rules.ts";

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { scoreSelf } from "../../../../functions/nominations/scores/score-self.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aBloc, blocFixture, blocSeason } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
@@ -25,7 +25,7 @@ it.each([
     deps.request(officer, "/", fields, { id: draft.id });
   expect(parsePage(await scoreSelf(deps, request())).text).toContain(`trong ${group} sẽ kiểm tra`);
   await scoreSelf(deps, request({ "points-thanh-lap-moi": "60", "points-cung-co": "35" }));
-  const { text } = parsePage(await showNomination(deps, request()));
+  const { text } = parsePage(await showDossier(deps, request()));
   expect(text).toContain(`thang điểm của ${group};`);
   expect(text).toContain(`Điểm theo thang của ${group}`);
   expect(text).not.toContain("cụm, khối");

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../../functions/desk/actions/reassign-stage.ts";
 import { remindHolder } from "../../../../functions/desk/actions/remind-holder.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { loadRecusalCheck } from "../../../../functions/nominations/stages/recusals.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";

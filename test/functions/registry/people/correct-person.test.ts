@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { checkSeats } from "../../../../functions/audit/checks/check-seats.rules.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { answerProposal } from "../../../../functions/registry/second-approval/answer-proposal.ts";
 import { correctPerson } from "../../../../functions/registry/people/correct-person.ts";
 import { showSeatLog } from "../../../../functions/registry/seats/log/show-seat-log.ts";

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { htmlReply } from "../../../../functions/platform/reply.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { SeasonPage } from "../../../../functions/reports/season/season.page.tsx";
 import { showSeason } from "../../../../functions/reports/season/show-season.ts";
 import type { RoleName } from "../../../../schemas/registry/registry.ts";

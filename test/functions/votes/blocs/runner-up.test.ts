@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from "vitest";
 import { nominationFactsBlock } from "../../../../functions/nominations/dossier/nomination.mails.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
-import { showNomination } from "../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { blocFixture, type BlocFixture, blocSeason } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 
@@ -21,7 +21,7 @@ it("tells a runner-up's officer the certificate that is proposed, not the flag",
       nominationFactsBlock({ nomination, season: blocSeason, to, publicUrl: deps.publicUrl }),
     ),
     list: parsePage(await listNominations(deps, request)).text,
-    status: parsePage(await showNomination(deps, request)).text,
+    status: parsePage(await showDossier(deps, request)).text,
   };
   expect(told).toEqual({
     email: expect.stringContaining("Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh") as string,

@@ -8,6 +8,7 @@ import { aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { cloneRecords } from "../../../support/many-records.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
+import { pageReadBudget } from "../../../support/read-budget.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { homeFixture } from "./home-fixture.ts";
 import { createStallRecorder } from "../../../../functions/work/stalls/scan-stalls.ts";
@@ -60,8 +61,6 @@ const people = [
   "chu-tich",
   "admin",
 ];
-/** The budget is twelve. The session lookup takes one and is not measured here. */
-const maxRequests = 11;
 
 const measure = async (personId: string) => {
   let html = "";
@@ -70,17 +69,17 @@ const measure = async (personId: string) => {
     html = String((await withRequestCache(() => showHome(deps, request))).body);
   });
   expect(html, personId).toMatch(/\d việc chờ ông\/bà/u);
-  expect.soft(requests, personId).toBeLessThanOrEqual(maxRequests);
+  expect.soft(requests, personId).toBeLessThanOrEqual(pageReadBudget.requests);
   expect.soft(gzipSync(html).length, personId).toBeLessThanOrEqual(14_000);
   return [personId, requests];
 };
 
-it("the administrator's role costs the desk three more requests", async () => {
+it("the home page of a person who is both desk and administrator stays within the budget", async () => {
   const desk = signedInAs("desk");
   const seats = [...desk.seats, ...signedInAs("admin").seats];
   const request = aPageRequest({ path: "/" }, { ...desk, seats });
   const { requests } = await meter.measure(() => withRequestCache(() => showHome(deps, request)));
-  expect(requests).toBeLessThanOrEqual(maxRequests + 3);
+  expect(requests).toBeLessThanOrEqual(pageReadBudget.requests);
 });
 
 it("every role's home page stays within its budget, however many nominations are stored", async () => {

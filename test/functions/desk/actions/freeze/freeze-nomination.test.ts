@@ -1,10 +1,10 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { showNomination } from "../../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../../functions/tracking/show-dossier.ts";
 import { showDesk } from "../../../../../functions/desk/board/show-desk.ts";
 import { freezeNomination } from "../../../../../functions/desk/actions/freeze/freeze-nomination.ts";
 import { sweepDeadlines } from "../../../../../functions/desk/sweep/sweep-deadlines.ts";
-import { reviewDossier } from "../../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../../functions/nominations/review/serve-review.ts";
 import { escalateStage } from "../../../../../functions/nominations/stages/escalate-stage.ts";
 import { aReviewRequest, aSignedInRequest } from "../../../../support/a-request.ts";
 import { anId } from "../../../../support/a-session.ts";
@@ -181,7 +181,7 @@ describe("while a nomination is frozen", () => {
     expect(row?.textContent).toContain("Tạm dừng xét");
     expect(row?.textContent).not.toContain("Quá hạn");
     expect(row?.querySelector("form[action$=/remind]")).toBeNull();
-    const page = await showNomination(deps, aSignedInRequest(desk, { params: { id } }));
+    const page = await showDossier(deps, aSignedInRequest(desk, { params: { id } }));
     const lift = parse(String(page.body)).querySelector("a[href$=/freeze]");
     expect(lift?.textContent).toContain("Cho xét tiếp");
   });

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../../functions/adapters/inspection/inspect-file.ts";
 import { recordBounce } from "../../../../../functions/desk/sweep/record-bounce.ts";
 import { describeNomination } from "../../../../../functions/nominations/achievement-report/describe-nomination.ts";
-import { showNomination } from "../../../../../functions/tracking/show-nomination.ts";
+import { showDossier } from "../../../../../functions/tracking/show-dossier.ts";
 import { collectFiles } from "../../../../../functions/nominations/documents/collect-files.ts";
 import { manageReportConfirmation } from "../../../../../functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.ts";
 import { confirmReport } from "../../../../../functions/nominations/achievement-report/head-confirmation/confirm-report.ts";
@@ -38,7 +38,7 @@ type Page =
   | typeof collectFiles
   | typeof describeNomination
   | typeof scoreSelf
-  | typeof showNomination;
+  | typeof showDossier;
 const callPage = async (
   page: Page,
   fields?: Record<string, string>,
@@ -139,7 +139,7 @@ describe("the report and the letter of a unit", () => {
     expect((await callPage(manageReportConfirmation, director)).location).toBe(
       `${nominationPath}?said=headAsked`,
     );
-    expect((await callPage(showNomination)).text).toContain("Đang chờ A Khai xác nhận");
+    expect((await callPage(showDossier)).text).toContain("Đang chờ A Khai xác nhận");
     const [token = ""] = tokens();
     const before = await deps.nomination(1);
     const lines = sampleCriteria.map((criterion) => ({
@@ -151,7 +151,7 @@ describe("the report and the letter of a unit", () => {
     const page = await openLink(token);
     expect(page.text).toContain("Doanh thu (triệu đồng)");
     expect(page.text).toContain("Tổng số điểm: 100 trên 100.");
-    for (const { text } of [page, await callPage(showNomination)]) {
+    for (const { text } of [page, await callPage(showDossier)]) {
       expect(text).toContain("Củng cố hợp tác xã yếu");
       expect(text, "no cross-check is assigned before submission").not.toContain(
         "Không có liên minh nào",
@@ -166,7 +166,7 @@ describe("the report and the letter of a unit", () => {
     expect(deps.mails.slice(mailCount)).toMatchObject([
       { to: { personId: "hoa" }, html: expect.stringContaining("Sai doanh thu.") },
     ]);
-    expect((await callPage(showNomination)).text).toContain("A Khai trả lại báo cáo để sửa");
+    expect((await callPage(showDossier)).text).toContain("A Khai trả lại báo cáo để sửa");
     expect(await generatedDocuments()).toEqual([]);
     await openLink(token, { seen: readSeenField(page) });
     expect((await deps.nomination(1)).head?.returned).toBeUndefined();
@@ -226,7 +226,7 @@ describe("the report and the letter of a unit", () => {
     expect((await callPage(collectFiles)).text).toContain("Đang chờ A Khai xác nhận");
     await openLink(token, { seen: readSeenField(await openLink(token)) });
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
-    for (const page of [showNomination, collectFiles]) {
+    for (const page of [showDossier, collectFiles]) {
       const { text } = await callPage(page);
       expect(text).toContain("Cần xác nhận lại");
       expect(text).not.toContain("Đang chờ");
@@ -236,7 +236,7 @@ describe("the report and the letter of a unit", () => {
       shown: readShownField(await callPage(manageReportConfirmation)),
     });
     expect(tokens()).toHaveLength(2);
-    expect((await callPage(showNomination)).text).toContain("Đang chờ A Khai xác nhận");
+    expect((await callPage(showDossier)).text).toContain("Đang chờ A Khai xác nhận");
     expect((await callPage(manageReportConfirmation)).statuses.join()).toMatch(
       /^Đang chờ A Khai xác nhận/u,
     );
@@ -279,7 +279,7 @@ describe("the report and the letter of a unit", () => {
     };
     await deps.nominations.save({ before, after: returned, events: [] });
     const next = async () =>
-      (await callPage(showNomination)).links.find(({ text }) => text === "Làm tiếp");
+      (await callPage(showDossier)).links.find(({ text }) => text === "Làm tiếp");
     expect((await next())?.href).toBe(`${nominationPath}/details`);
     expect((await callPage(describeNomination)).statuses.join()).toContain("Chưa nêu cách làm.");
     deps.setNow("2022-10-11T03:00:00.000Z");

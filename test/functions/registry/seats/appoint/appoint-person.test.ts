@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { reviewDossier } from "../../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../../functions/nominations/review/serve-review.ts";
 import { appointPerson } from "../../../../../functions/registry/seats/appoint/appoint-person.ts";
 import { verifySeats } from "../../../../../functions/audit/verify/verify-seats.ts";
 import { Forbidden } from "../../../../../functions/platform/pure/errors.ts";

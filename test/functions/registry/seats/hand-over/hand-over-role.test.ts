@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { reviewDossier } from "../../../../../functions/nominations/review/review-dossier.ts";
+import { reviewDossier } from "../../../../../functions/nominations/review/serve-review.ts";
 import { handOverRole } from "../../../../../functions/registry/seats/hand-over/hand-over-role.ts";
 import { showRegistry } from "../../../../../functions/registry/show/show-registry.ts";
 import { nationalAllianceId } from "../../../../../schemas/catalogue/national-alliance.ts";

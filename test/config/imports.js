@@ -2,7 +2,7 @@
  * Import rules. A folder is a thing that a user would name, and a file's suffix says what the file may import.
  * `npm run imports` prints the comment of each rule that is broken.
  */
-const { manifest } = require("../../functions/manifest.ts");
+import { manifest } from "../../functions/manifest.ts";
 
 const forbid = (name, comment, from, to) => ({ name, comment, severity: "error", from, to });
 const allowOnly = (name, comment, path, allowed) =>
@@ -38,7 +38,7 @@ const handlerFiles = Object.values(manifest)
   .flatMap(({ entry, routes = {} }) => entry ?? Object.values(routes))
   .map((path) => `^${RegExp.escape(path)}$`);
 
-module.exports = {
+export default {
   forbidden: [
     forbid(
       "no-cycles",
@@ -125,7 +125,7 @@ module.exports = {
       [
         ...sharedPure,
         "^functions/(ports|adapters)/",
-        "^functions/platform/(inject|read-hints|request-cache|setting|report-failure|retry-on-conflict|mails/.*)\\.ts$",
+        "^functions/platform/(inject|request-cache|setting|report-failure|retry-on-conflict|mails/.*)\\.ts$",
         "node_modules/",
         nodeBuiltins,
       ],

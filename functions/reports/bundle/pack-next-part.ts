@@ -1,0 +1,81 @@
+import { maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { BundlePosition } from "../../../schemas/submissions/bundle-part.ts";
+import * as providers from "../../adapters/providers.ts";
+import {
+  loadOwnSubmission,
+  type SenderRequest,
+} from "../../nominations/province-submission/sender.ts";
+import type { DepsFrom } from "../../platform/inject.ts";
+import { IllegalMove } from "../../platform/pure/errors.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { type Reply, seeOther } from "../../platform/reply.ts";
+import { type BundleFolder, listBundleFolders } from "./bundle-contents.ts";
+
+export const bundleProviders = [
+  providers.drawMinutes,
+  providers.files,
+  providers.hasher,
+  providers.makeWorkbook,
+  providers.mode,
+  providers.nominations,
+  providers.packFiles,
+  providers.publicUrl,
+  providers.registry,
+  providers.sessions,
+  providers.submissions,
+];
+
+/** One upload has at most this size, so every file fits a part. */
+const maxPartBytes = maxDossierFileBytes;
+/** Files are read one after another, and a request has 30 seconds. */
+const maxPartFiles = 150;
+
+/**
+ * Packs the next part of a sent proposal's bundle as a ZIP file in S3. The form names the `part`, so a
+ * repeated request packs nothing.
+ */
+export async function packBundle(
+  deps: DepsFrom<typeof bundleProviders>,
+  request: Pick<SenderRequest, "form" | "pageContext" | "params" | "seats">,
+): Promise<Reply> {
+  const { submission } = await loadOwnSubmission(deps, request);
+  const { id, kind, state } = submission;
+  if (kind !== "proposal" || state !== "issued")
+    throw new IllegalMove(`Submission ${id} is not a sent proposal, and has no bundle`);
+  const back = seeOther(
+    pagePathname(request.pageContext).replace(
+      routes.submissionBundle(id),
+      `${routes.submission(id)}#bundle`,
+    ),
+  );
+  const parts = await deps.submissions.listBundleParts(id);
+  const number = parts.length + 1;
+  const start = number === 1 ? { folder: 0, file: 0 } : parts.at(-1)?.next;
+  if (!start || request.form.get("part") !== String(number)) return back;
+  const { files, next } = await readPart(await listBundleFolders(deps, submission), start);
+  const bytes = await deps.packFiles(files);
+  const fileId = `f-${deps.hasher(`${id} bundle ${number}`).slice(0, 16)}`;
+  const stored = await deps.files.save(id, fileId, bytes, "application/zip");
+  const sha256 = await deps.files.computeHash(stored);
+  const part = { ...stored, number, sha256, size: bytes.length, ...(next && { next }) };
+  await deps.submissions.saveBundlePart(id, part);
+  return back;
+}
+
+async function readPart(folders: readonly BundleFolder[], start: BundlePosition) {
+  const files: { readonly name: string; readonly bytes: Uint8Array }[] = [];
+  let sizeBytes = 0;
+  for (const [folder, loadFolder] of folders.entries()) {
+    if (folder < start.folder) continue;
+    for (const [file, { name, read }] of (await loadFolder()).entries()) {
+      if (folder === start.folder && file < start.file) continue;
+      const bytes = await read();
+      sizeBytes += bytes.length;
+      if (files.length > 0 && (sizeBytes > maxPartBytes || files.length >= maxPartFiles))
+        return { files, next: { folder, file } };
+      files.push({ name, bytes });
+    }
+  }
+  return { files, next: undefined };
+}
