@@ -53,16 +53,17 @@ const checkHolder = async (
 ): Promise<DeadLinkReason | undefined> => {
   if (purpose === "report" || purpose === "office") return undefined;
   const holderId = deputyFor ?? personId;
-  const [seats, holder] = await Promise.all([
+  const [seats, recipient] = await Promise.all([
     registry.listSeatsByPerson(holderId, toLocalDate(clock.now())),
-    registry.findPerson(holderId),
+    registry.findPerson(personId),
   ]);
   const holdsSeat = seats.some(
     (seat) => seat.role === role && seat.organisationId === organisationId,
   );
-  if (!holdsSeat || !holder) return "role-passed";
-  if (deputyFor !== undefined) return undefined;
-  return holder.email === email ? undefined : "address-changed";
+  if (!holdsSeat) return "role-passed";
+  // A deputy may have no account.
+  if (!recipient) return deputyFor === undefined ? "role-passed" : undefined;
+  return recipient.email.toLowerCase() === email.toLowerCase() ? undefined : "address-changed";
 };
 
 const checkExpiry = (clock: Clock, { expires }: Link): DeadLinkReason | undefined =>

@@ -4,7 +4,7 @@ import type { Page } from "./paging.ts";
 
 /**
  * Sends emails through an outbox, deduplicated by email id. Each email is stored first and stays
- * queued until it can be sent.
+ * queued until it can be sent. It goes to the address that its recipient has at that time.
  */
 export type Mailer = {
   /**

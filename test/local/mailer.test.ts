@@ -119,6 +119,30 @@ describe("the mailer", () => {
     expect(asked).toBe(1);
   });
 
+  it("sends queued emails and secrets to the current address, but codes and its notice to the given one", async () => {
+    const to = { personId: "y-chuyen", email: "cu@kon-tum.example" };
+    const titled = (id: string) => aMail(id, { ...to, subject: id });
+    await sendDuringOutage(titled("moved-queued"), titled("record-corrected-1-old"));
+    const person = { id: to.personId, name: "Y Chuyển", email: "moi@kon-tum.example" };
+    await dynamoWorkTable(stores.tableName).write([
+      { put: { ...keys.person(person.id), ...person } },
+    ]);
+    const later = mailerAt(() => "2022-10-10T02:00:00.000Z");
+    await later.retryPending(keepUnchanged);
+    await later.sendSecret(titled("moved-receipt"), "secret");
+    await later.sendSecret({ ...titled("moved-code"), kind: "sign-in-code" }, "secret");
+    await later.sendDigest([], titled("moved-digest"));
+    expect((await deliveredSubjects(to.email)).toSorted()).toEqual([
+      "moved-code",
+      "record-corrected-1-old",
+    ]);
+    expect((await deliveredSubjects(person.email)).toSorted()).toEqual([
+      "moved-digest",
+      "moved-queued",
+      "moved-receipt",
+    ]);
+  });
+
   it("sends a daily digest once when several steps send it concurrently", async () => {
     const of = aMail("daily-hoa-20221010", { email: "hoa@kon-tum.example" });
     const daily = { ...of, kind: "daily" as const };

@@ -10,7 +10,7 @@ import type { Mail } from "../../schemas/messaging/mail.ts";
  */
 export const fakeOutbox = (
   clock: Clock,
-  /** Inserts the link token into an email as it is sent. */
+  /** Addresses an email and inserts its link token as it is sent. */
   prepareMail: (mail: Mail) => Promise<Mail> = (mail) => Promise.resolve(mail),
 ) => {
   const mails: Mail[] = [];
@@ -47,15 +47,15 @@ export const fakeOutbox = (
       await mailer.send(...outgoing);
       return true;
     },
-    sendSecret: (mail, secret) => {
-      if (engine.isHeld) return Promise.resolve(false);
+    sendSecret: async (mail, secret) => {
+      if (engine.isHeld) return false;
       if (!engine.mails) {
         dropped.set(mail.id, mail);
-        return Promise.resolve(false);
+        return false;
       }
       dropped.delete(mail.id);
-      mails.push(insertMailSecret(mail, secret));
-      return Promise.resolve(true);
+      mails.push(insertMailSecret(await prepareMail(mail), secret));
+      return true;
     },
     isHeld: () => Promise.resolve(engine.isHeld),
     retryPending: () => Promise.resolve(0),

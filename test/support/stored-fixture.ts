@@ -72,6 +72,7 @@ import { startEmbeddedStores, type DatabaseInterceptor } from "./embedded-stores
 import { sampleRegistry } from "./sample-registry.ts";
 import { fakeOutbox } from "./outbox.ts";
 import { keyPairSigner } from "./key-pair-signer.ts";
+import { withCurrentAddress } from "../../functions/adapters/ses/current-address.ts";
 
 export type StoredFixture = Awaited<ReturnType<typeof storedFixture>>;
 
@@ -94,7 +95,11 @@ export const storedFixture = async (
     if (linked.revocations.length > 0) await table.write(linked.revocations);
     return linked.mail;
   };
-  const { parts, keep: snapshotOutbox, ...outboxState } = fakeOutbox(clock, prepareMail);
+  const {
+    parts,
+    keep: snapshotOutbox,
+    ...outboxState
+  } = fakeOutbox(clock, async (mail) => prepareMail(await withCurrentAddress(table, mail)));
   const { archive, kept } = memoryArchive();
   const { texts, stored: lockedTexts } = lockedTextsInMemory();
   const deps = stubDeps({

@@ -18,6 +18,7 @@ import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
 import { maxTransactionItems, type TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
 import type { SenderSettings } from "./ses-sender.ts";
+import { withCurrentAddress } from "./current-address.ts";
 
 /**
  * After SES fails, sending pauses for this long, so that a long list does not wait on an outage
@@ -106,7 +107,7 @@ export const sesMailer = (
     if (mail.notBefore !== undefined && mail.notBefore > clock.now()) return true;
     if (clock.now() < pausedUntil || !(await isLive())) return false;
     const record = buildPendingMailRecord(mail, at);
-    const prepared = await issueMailLink(table, deps, mail, at);
+    const prepared = await issueMailLink(table, deps, await withCurrentAddress(table, mail), at);
     if (!prepared) {
       await recordOutcome(record, { state: "dropped" });
       return true;
@@ -164,7 +165,9 @@ export const sesMailer = (
       if (!(await isLive())) return false;
       const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, clock.now());
       await table.write([{ put: buildMailItem(record) }]);
-      const sent = await sendViaSes(insertMailSecret(mail, secret));
+      const sent = await sendViaSes(
+        insertMailSecret(await withCurrentAddress(table, mail), secret),
+      );
       await recordOutcome(
         record,
         sent ? { state: "sent", sentAt: clock.now() } : { state: "dropped" },

@@ -6,11 +6,11 @@ import { loadWorkOfLink } from "../../work/records/load-linked-work.ts";
 import type { WorkDeps } from "../../work/records/work-deps.ts";
 
 /**
- * Rechecks a delayed email before sending. Returns it, with the seat holder's current address if it
- * carries a link, or undefined if its request has been completed, cancelled or reassigned.
+ * Rechecks a delayed email before sending. Returns it, or undefined if its request
+ * has been completed, cancelled or reassigned.
  */
 export async function refreshQueuedEmail(deps: WorkDeps, mail: Mail): Promise<Mail | undefined> {
-  const { kind, about, to, link } = mail;
+  const { kind, about, link } = mail;
   if (!link) {
     if (kind !== "returned" && kind !== "reminder") return mail;
     const nomination = await deps.nominations.find(about[0] ?? "");
@@ -21,9 +21,7 @@ export async function refreshQueuedEmail(deps: WorkDeps, mail: Mail): Promise<Ma
   const seat = { role: link.role, organisationId: link.organisationId };
   const holders = await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()));
   const holder = holders.find(({ person }) => person.id === (link.deputyFor ?? link.personId));
-  if (!holder || !(await isLinkActionPending(deps, link))) return undefined;
-  const { email } = link.deputyFor === undefined ? holder.person : link;
-  return { ...mail, to: { ...to, email }, link: { ...link, email } };
+  return holder && (await isLinkActionPending(deps, link)) ? mail : undefined;
 }
 
 /** Returns whether the action that a link permits is still outstanding. */

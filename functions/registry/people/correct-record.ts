@@ -6,6 +6,7 @@ import type { SeatChangeContext } from "../../ports/registry/seat-log.ts";
 import { forwardPendingWork } from "./forward-pending-work.ts";
 import { recordCorrectedMails } from "./people.mails.ts";
 import type { DailyDigestDeps } from "../../work/digest/send-digest.ts";
+import { resendMovedLinks } from "./resend-moved-links.ts";
 
 /**
  * A change to a person's name or email address, from `was` to `now`. `occasion` is its idempotency
@@ -47,7 +48,7 @@ export function saveCorrection(
  * the new one, because links sent to the old one are void. Idempotent.
  */
 export async function followUpOnCorrection(
-  deps: DailyDigestDeps & Pick<Deps, "decisions">,
+  deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links">,
   correction: PersonCorrection,
 ): Promise<void> {
   const { was, now, occasion } = correction;
@@ -55,5 +56,6 @@ export async function followUpOnCorrection(
   if (was.email === now.email) return;
   for (const seat of await deps.registry.listSeatsByPerson(now.id, toLocalDate(deps.clock.now())))
     await forwardPendingWork(deps, seat, now, `c${occasion}`);
-  await inviteAtNewAddress(deps, now, occasion);
+  await inviteAtNewAddress(deps, now.id, occasion);
+  await resendMovedLinks(deps, now, was.email, occasion);
 }

@@ -101,7 +101,15 @@ export async function resolveBallotLink(
   const voter = electorate.find((member) => member.personId === memberId);
   if (!voter)
     throw new NotFound(`Member ${memberId} is not in the electorate of session ${subjectId}`);
-  const context = { session, round, voter, mandate, byDeputy };
+  // A live link has its recipient's current address, which the session's copy may not be.
+  const { email } = resolved.link;
+  const context = {
+    session,
+    round,
+    voter: byDeputy ? voter : { ...voter, email },
+    mandate: byDeputy && mandate ? { ...mandate, email } : mandate,
+    byDeputy,
+  };
 
   const now = deps.clock.now();
   if (marker?.how?.by === "written") {

@@ -1,7 +1,13 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { paragraph, sessionFactsBlock, buildSessionMail } from "../session/session.mails.ts";
+import {
+  paragraph,
+  sessionFactsBlock,
+  buildSessionMail,
+  deputyRecipient,
+} from "../session/session.mails.ts";
+import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 
 const messages = {
   subject: (title: string) => `Đã nhận phiếu của ông/bà: ${title}`,
@@ -22,12 +28,13 @@ export const buildBallotReceiptMail = (
   voter: Voter,
   receipt: string | undefined,
   publicUrl: string,
+  deputy?: Mandate,
 ): Mail =>
   buildSessionMail(
     session,
     "ballot-receipt",
     `ballot-receipt-${session.id}-${session.round}-${voter.personId}`,
-    voter,
+    deputy ? deputyRecipient(deputy) : voter,
     messages.subject(session.title),
     [
       paragraph(messages.intro),

@@ -71,27 +71,20 @@ export async function castBallot(
     namesContact(outcome) ? loadDeskContact(deps) : undefined,
     deps.ballotBoxes.hasBallot(id, round, deps.ballotEncryptor.deriveBallotId(id, round, receipt)),
   ]);
-  const to = receiptRecipient(voter, resolved.byDeputy ? mandate : undefined);
+  const deputy = resolved.byDeputy ? mandate : undefined;
   const mailStatus =
     receiptMailStatuses.find((status) => status === query.get("receipt")) ?? "offered";
-  const mail = wasCastByThisLink ? { mailStatus, to: to.email } : undefined;
+  const mail = wasCastByThisLink ? { mailStatus, to: (deputy ?? voter).email } : undefined;
   const state = { session, status: outcome, mandate, contact, receipt: mail };
   if (method === "GET") return htmlReply(pageContext, BallotStatePage, state);
   if (wasCastByThisLink && form.get("step") === "receipt") {
     if (await deps.mailer.isHeld()) return seeOther(`${pagePathname(pageContext)}?receipt=held`);
-    const wasSent = await resendReceipt(deps, session, to, receipt);
+    const wasSent = await resendReceipt(deps, { session, voter, mandate: deputy, receipt });
     return seeOther(`${pagePathname(pageContext)}?receipt=${wasSent ? "sent" : "failed"}`);
   }
   await resumeIfAllVoted(deps, session.id, session.round);
   return htmlReply(pageContext, BallotStatePage, state, 409);
 }
-
-/**
- * Returns the receipt's recipient: the member, with the deputy's name and email address if a deputy
- * voted.
- */
-const receiptRecipient = (voter: Voter, mandate: Mandate | undefined): Voter =>
-  mandate ? { ...voter, name: mandate.name, email: mandate.email } : voter;
 
 /**
  * Resends the receipt at most once in each clock hour, because the link may have been forwarded. The page
@@ -104,12 +97,10 @@ async function resendReceipt(
     mailRecords,
     publicUrl,
   }: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl">,
-  session: Session,
-  to: Voter,
-  receipt: string,
+  { session, voter, mandate, receipt }: Omit<VotingContext, "pageContext">,
 ): Promise<boolean> {
   const hour = clock.now().slice(0, 13).replace("T", "-");
-  const mail = buildBallotReceiptMail(session, to, linkTokenPlaceholder, publicUrl);
+  const mail = buildBallotReceiptMail(session, voter, linkTokenPlaceholder, publicUrl, mandate);
   const resend = { ...mail, id: toMailId(`again-${hour}-${mail.id}`) };
   const [earlier] = await mailRecords.findMany([resend.id]);
   if (earlier && earlier.state !== "dropped") return true;
@@ -171,12 +162,12 @@ const handleBallotPost = async (
   if (step === "review") {
     return htmlReply(pageContext, BallotReviewPage, { session, paper, answers: parsed.answers });
   }
-  const to = receiptRecipient(voter, mandate);
   const result = await submitBallot(deps, session, voter, {
     answers: parsed.answers,
     receipt,
     how: mandate && { by: "deputy", deputyId: mandate.deputyId },
-    mail: (receiptCode) => buildBallotReceiptMail(session, to, receiptCode, deps.publicUrl),
+    mail: (receiptCode) =>
+      buildBallotReceiptMail(session, voter, receiptCode, deps.publicUrl, mandate),
   });
   if (result.outcome === "mandate-ended") return showDeadLink(deps, pageContext, result.outcome);
   if (result.outcome === "seat-passed") return showDeadLink(deps, pageContext, "role-passed");

@@ -1,4 +1,3 @@
-import type { Person } from "../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildBallotInvitationMail } from "../ballot/ballot-invitation.mails.ts";
@@ -14,7 +13,7 @@ import { toMailId } from "../session/session.mails.ts";
  */
 export async function inviteAtNewAddress(
   { mailer, publicUrl, sessions }: Pick<Deps, "mailer" | "publicUrl" | "sessions">,
-  { id: personId, email }: Person,
+  personId: string,
   occasion: string,
 ): Promise<void> {
   const open = (await sessions.listUnfinished()).filter(({ state }) => state === "open");
@@ -22,11 +21,10 @@ export async function inviteAtNewAddress(
     const storedSession = await sessions.find(id);
     if (storedSession?.state !== "open") return;
     const session = withCurrentHolders(storedSession);
-    const member = roundVoters(session, session.round).find(
+    const voter = roundVoters(session, session.round).find(
       (candidate) => candidate.personId === personId,
     );
-    if (!member) return;
-    const voter = { ...member, email };
+    if (!voter) return;
     await mailer.send({
       ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl)),
       link: buildBallotLink(session, voter),

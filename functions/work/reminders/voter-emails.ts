@@ -38,26 +38,23 @@ const buildReminders = async (
 ): Promise<Mail[]> => {
   const { id, round } = session;
   const members = await loadSeatedMembers({ clock, registry }, session);
-  const [people, ballotLinks, records] = await Promise.all([
-    registry.findPeople(members.map(({ personId }) => personId)),
+  const [ballotLinks, records] = await Promise.all([
     links.listUnrevoked(id, "ballot"),
     mailRecords.listBySubject(id),
   ]);
   const url = { ballot: ballotUrlTemplate(publicUrl) };
   return members.flatMap((member): Mail[] => {
-    const email = people.find((person) => person.id === member.personId)?.email ?? member.email;
-    const voter = { ...member, email };
-    const link = buildBallotLink(session, voter);
+    const link = buildBallotLink(session, member);
     const deputyLink = ballotLinks.find(
       (one) => one.deputyFor === member.personId && one.occasion === round,
     );
     const name = records.find(({ personId }) => personId === deputyLink?.personId)?.name;
     if (!deputyLink || name === undefined)
-      return [{ ...buildBallotReminderMail(session, voter, occasion, url, { as: "own" }), link }];
+      return [{ ...buildBallotReminderMail(session, member, occasion, url, { as: "own" }), link }];
     const deputy = { personId: deputyLink.personId, email: deputyLink.email };
     return [
       {
-        ...buildBallotReminderMail(session, voter, occasion, url, { as: "deputed", other: name }),
+        ...buildBallotReminderMail(session, member, occasion, url, { as: "deputed", other: name }),
         link,
       },
       {

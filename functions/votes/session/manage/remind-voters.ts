@@ -177,17 +177,11 @@ const resendInvitations = async (
       (item) => item.personId === (mandate?.memberId ?? personId),
     );
     if (!voter) continue;
-    const email = (await deps.registry.findPerson(personId))?.email ?? voter.email;
-    const voterWithCurrentEmail = { ...voter, email };
     const mail = mandate
       ? buildDeputyInvitation(deps, session, voter, mandate)
       : {
-          ...buildBallotInvitationMail(
-            session,
-            voterWithCurrentEmail,
-            ballotUrlTemplate(deps.publicUrl),
-          ),
-          link: buildBallotLink(session, voterWithCurrentEmail),
+          ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(deps.publicUrl)),
+          link: buildBallotLink(session, voter),
         };
     await deps.mailer.send({
       ...mail,

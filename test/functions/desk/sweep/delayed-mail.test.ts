@@ -4,7 +4,6 @@ import { reviewDossier } from "../../../../functions/nominations/review/serve-re
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleRegistry } from "../../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 let queuedMail: Mail;
@@ -38,17 +37,6 @@ describe("a delayed email", () => {
     const after = { ...before, state: "closed" as const, version: passed.version };
     await deps.nominations.save({ before: passed, after, events: [] });
     expect(await refreshQueuedEmail(deps, queuedMail)).toBeUndefined();
-  });
-
-  it("goes to the recipient's current address", async () => {
-    const people = sampleRegistry.people.filter(({ id }) => id === "lan");
-    const email = "lan.moi@kon-tum.example";
-    await deps.importRegistryFile({
-      ...sampleRegistry,
-      people: people.map((one) => ({ ...one, email })),
-    });
-    const refreshed = await refreshQueuedEmail(deps, queuedMail);
-    expect([refreshed?.to.email, refreshed?.link?.email]).toEqual([email, email]);
   });
 
   it("is dropped if it is a reminder about a dossier that has been resubmitted", async () => {

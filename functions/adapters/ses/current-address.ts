@@ -1,0 +1,26 @@
+import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
+import { Person } from "../../../schemas/registry/registry.ts";
+import { keys } from "../dynamodb/keys.ts";
+import type { WorkTable } from "../dynamodb/work-table.ts";
+
+/** A code proves access to the address that it was asked for. */
+const codeKinds = new Set<MailKind>([
+  "sign-in-code",
+  "join-code",
+  "objection-code",
+  "first-administrator",
+]);
+
+/** Goes by the id, which the notices that earlier releases queued have too. */
+const isNoticeToFormerAddress = ({ id }: Mail): boolean => /^record-corrected-.+-old/u.test(id);
+
+/**
+ * Addresses an email to where the registry has its recipient now. Sessions, links and the outbox
+ * hold copies of an address, and somebody else may read a former one. A recipient without an
+ * account keeps the given address.
+ */
+export async function withCurrentAddress(table: WorkTable, mail: Mail): Promise<Mail> {
+  if (codeKinds.has(mail.kind) || isNoticeToFormerAddress(mail)) return mail;
+  const person = await table.get(Person, keys.person(mail.to.personId));
+  return person ? { ...mail, to: { ...mail.to, email: person.email } } : mail;
+}
