@@ -6,7 +6,6 @@ import type { Deps } from "../ports/deps.ts";
 import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";
 import type { Organisation } from "../../schemas/registry/registry.ts";
 import type { SeatHolder } from "../ports/registry/registry.ts";
-import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 
 /**
  * How long a link stays valid after registration closes, so that it still shows the signed pledge.
@@ -63,25 +62,29 @@ export async function listPledgeInvitees(
  * or a new address. Without one, the pledge is on nobody's home page.
  */
 export async function buildMissingPledgeInvitations(
-  deps: Pick<Deps, "clock" | "hasher" | "publicUrl" | "taskSources">,
+  deps: Pick<Deps, "clock" | "hasher" | "links" | "publicUrl">,
   year: CampaignYear,
   invitees: readonly Invitee[],
 ): Promise<Mail[]> {
-  const mails = await mapInBatches(invitees, async (invitee) => {
-    const { unit, person, role } = invitee;
-    const links = await deps.taskSources.listLinksSentTo(person.email, deps.clock.now());
-    const isInvited = links.some(
+  // A new invitation revokes the earlier link, so this must not rest on the index by address.
+  const links = await deps.links.listUnrevoked(year.id, "pledge");
+  const now = deps.clock.now();
+  const isInvited = ({ unit, person, role }: Invitee) =>
+    links.some(
       (link) =>
-        link.purpose === "pledge" &&
-        link.subjectId === year.id &&
+        link.expires > now &&
+        link.email.toLowerCase() === person.email.toLowerCase() &&
         link.organisationId === unit.id &&
         link.role === role.role,
     );
-    const seat = deps.hasher([unit.id, role.role, role.from, person.email].join(" ")).slice(0, 12);
-    const round = { name: `seat-${seat}`, again: false };
-    return isInvited ? [] : [buildPledgeInvitation(deps, year, invitee, round)];
-  });
-  return mails.flat();
+  return invitees
+    .filter((invitee) => !isInvited(invitee))
+    .map((invitee) => {
+      const { unit, person, role } = invitee;
+      const seat = deps.hasher([unit.id, role.role, role.from, person.email].join(" "));
+      const round = { name: `seat-${seat.slice(0, 12)}`, again: false };
+      return buildPledgeInvitation(deps, year, invitee, round);
+    });
 }
 
 export function buildPledgeInvitation(

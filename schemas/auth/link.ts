@@ -19,7 +19,10 @@ export const LinkPurpose = z.enum([
 ]);
 export type LinkPurpose = z.infer<typeof LinkPurpose>;
 
-/** The purposes of the emailed links that stand for a task of their own. */
+/**
+ * The purposes of the emailed links that stand for a task of their own. Such links are indexed by
+ * address, so adding an existing purpose needs a migration that runs `indexLinks`.
+ */
 export const linkedTaskKinds = [
   "ballot",
   "chair",

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { PositiveInt, NonEmptyString } from "../primitives.ts";
 
 /** The format of stored data that this release writes. */
-export const currentDataFormat = 5;
+export const currentDataFormat = 6;
 
 /**
  * The first package version that wrote each format. Append only. From format 5 on, each format has
@@ -14,6 +14,7 @@ export const firstVersionByFormat: Readonly<Record<number, string>> = {
   3: "0.3.0",
   4: "0.3.0",
   5: "0.4.0",
+  6: "0.5.0",
 };
 
 /** Whether a version has a higher major or minor number than another. */
@@ -44,6 +45,7 @@ export const migrations = [
   { name: "sign-imported-awards", to: 4, scope: "table" },
   { name: "index-unsubmitted", to: 5, scope: "table" },
   { name: "index-emails", to: 5, scope: "table" },
+  { name: "index-links", to: 6, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

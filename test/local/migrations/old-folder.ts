@@ -14,15 +14,16 @@ import { spawnHostProcess } from "../host/spawn-host-process.ts";
 
 /**
  * Archive times of the data folders that earlier releases wrote (24cf0d7: format 1, 4440dd9a:
- * format 2, 4dd13232: format 4). Each archive holds `data/` without logs. Those with an open vote also hold
- * `facts.json`, the release's HTTP responses. The people are fictional and the keys protect nothing
- * else.
+ * format 2, 4dd13232: format 4, e19b15c0: format 5). Each archive holds `data/` without logs. Those
+ * with an open vote also hold `facts.json`, the release's HTTP responses. The people are fictional
+ * and the keys protect nothing else.
  */
 const archivedAt = {
   "format-1-open-vote": "2022-10-10T02:33:00Z",
   "format-1-played": "2022-10-31T01:31:00Z",
   "format-2-open-vote": "2022-10-10T02:31:00Z",
   "format-4-open-vote": "2022-10-10T02:31:27Z",
+  "format-5-open-vote": "2022-10-10T02:36:45Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

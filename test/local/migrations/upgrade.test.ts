@@ -6,6 +6,10 @@ import { signByLink } from "../../../infra/scenarios/demo/steps/sign.ts";
 import { loadBaseRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
 import { signedInBrowser, createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { castByLink } from "../../../infra/scenarios/demo/steps/vote.ts";
+import {
+  readSendingState,
+  writeSendingState,
+} from "../../../infra/local/host/backup/sending-state.ts";
 import { type Host, startHost } from "../../../infra/local/host/host.ts";
 import { currentDataFormat, formatMarkerKey } from "../../../schemas/runtime/data-format.ts";
 import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
@@ -18,13 +22,15 @@ import {
 } from "./old-folder.ts";
 
 /**
- * Starts a host on a fixture as in production, without the demo registry, which would hide missing
- * migrations.
+ * Declares a fixture live and starts a host on it as in production, without the demo registry, which
+ * would hide missing migrations.
  */
 const upgrade = async (name: FixtureName) => {
   const folder = await unpackOldFolder(name);
   const before = readRows(folder.data);
   const ballotsBefore = readRows(folder.data, "ballots");
+  // Only folders of format 4 and later know that they are copies.
+  if (readSendingState(folder.data) !== undefined) writeSendingState(folder.data, "declared");
   const host = await startHost({ dataDir: folder.data, port: 0, env: {} });
   const after = readRows(folder.data);
   await loadBaseRegistry(host);
@@ -65,6 +71,22 @@ const verifyAll = async (host: Host) => {
   return differences;
 };
 
+/** Opens every link in the mailbox, and returns the status of each by path. */
+const openEmailedLinks = async ({ url }: Host) => {
+  const mailbox = await fetch(`${url}/_local/mail?limit=1000`, {
+    headers: { accept: "application/json" },
+  });
+  const paths = ((await mailbox.json()) as { text: string }[]).flatMap(
+    ({ text }) => text.match(/\/[a-z]+\/[\w-]{43}(?![\w-])/gu) ?? [],
+  );
+  const statuses: Record<string, number> = {};
+  for (const path of new Set(paths)) statuses[path] = (await createBrowser(url).open(path)).status;
+  return statuses;
+};
+
+/** The API leaves out a province's own votes, so `facts.json` does not list this one. */
+const blocSessionId = "s-ac3wyge5t6atdt27";
+
 const withoutIndexKeys = (row: Row) =>
   Object.fromEntries(Object.entries(row).filter(([name]) => !/^[a-z]+[PS]K$/u.test(name)));
 
@@ -73,6 +95,7 @@ describe.each<FixtureName>([
   "format-1-played",
   "format-2-open-vote",
   "format-4-open-vote",
+  "format-5-open-vote",
 ])("%s", (name) => {
   let upgraded: Awaited<ReturnType<typeof upgrade>>;
   beforeAll(async () => {
@@ -82,6 +105,7 @@ describe.each<FixtureName>([
     await upgraded.host.close();
     await upgraded.folder[Symbol.asyncDispose]();
   });
+  const hasBlocVote = name === "format-5-open-vote";
   const linksOf = (purpose: string) =>
     Object.keys(upgraded.folder.facts().links).filter((path) => path.startsWith(`/${purpose}/`));
 
@@ -108,7 +132,7 @@ describe.each<FixtureName>([
   it("finds every person by address, with their seats", async () => {
     const { before, after, host } = upgraded;
     const seats = before.filter(({ PK }) => PK.startsWith("SEAT#"));
-    expect(seats).toHaveLength(31);
+    expect(seats).toHaveLength(hasBlocVote ? 36 : 31);
     for (const { personId, role, organisationId, from } of seats) {
       const row = after.find(({ PK, SK }) => PK === `PERSON#${String(personId)}` && SK === "SEATS");
       expect(Object.values(row ?? {})).toContainEqual({ personId, role, organisationId, from });
@@ -126,6 +150,48 @@ describe.each<FixtureName>([
     const browser = createBrowser(upgraded.host.url);
     const { text } = await browser.open("/units/lien-minh-htx-dak-nong/awards");
     expect(text).toMatch(/Ghi theo hồ sơ cũ.*178\/QĐ-LMHTXVN/su);
+  });
+
+  if (name !== "format-1-played") {
+    it("gives the same API responses as its release", async () => {
+      const { nominations, sessions, decisions } = upgraded.folder.facts();
+      const get = await createApiClient(upgraded.host, demoUsers.desk);
+      const submitted = Object.entries(nominations).filter(([, { state }]) => state !== "draft");
+      expect(submitted.length).toBeGreaterThan(7);
+      for (const [id, facts] of submitted)
+        expect(await get(`nominations/${id}`)).toMatchObject(facts);
+      for (const [id, facts] of Object.entries(sessions)) {
+        expect(await get(`sessions/${id}`)).toMatchObject(facts);
+      }
+      expect(await get("decisions/1/2022")).toMatchObject({
+        ...decisions["1/2022"]?.[1],
+        proof: "confirmed",
+      });
+    });
+  }
+
+  if (!name.startsWith("format-1")) {
+    it("shows an unsigned pledge on the home page of the person who was invited", async () => {
+      const voter = await signedInBrowser(upgraded.host.url, demoUsers.voters["Kon Tum"]);
+      expect((await voter.open("/")).text).toContain("Đăng ký thi đua: 2023");
+    });
+  }
+
+  it("answers every emailed link as before, after a sweep", async () => {
+    const { host, folder } = upgraded;
+    const before =
+      name === "format-1-played"
+        ? await openEmailedLinks(host)
+        : Object.fromEntries(
+            Object.entries(folder.facts().links).map(([path, { status }]) => [path, status]),
+          );
+    expect(Object.values(before)).toContain(200);
+    const invitations = () => readRows(folder.data).filter(({ kind }) => kind === "pledge-asked");
+    const invitedBefore = invitations();
+    await host.invoke("SweepDeadlines", {});
+    await host.settled();
+    expect(await openEmailedLinks(host)).toMatchObject(before);
+    expect(invitations()).toEqual(invitedBefore);
   });
 
   if (name === "format-1-played") {
@@ -154,29 +220,16 @@ describe.each<FixtureName>([
     return;
   }
 
-  it("gives the same API responses as its release", async () => {
-    const { nominations, sessions, decisions } = upgraded.folder.facts();
-    const get = await createApiClient(upgraded.host, demoUsers.desk);
-    const submitted = Object.entries(nominations).filter(([, { state }]) => state !== "draft");
-    expect(submitted.length).toBeGreaterThan(7);
-    for (const [id, facts] of submitted)
-      expect(await get(`nominations/${id}`)).toMatchObject(facts);
-    for (const [id, facts] of Object.entries(sessions)) {
-      expect(await get(`sessions/${id}`)).toMatchObject(facts);
-    }
-    expect(await get("decisions/1/2022")).toMatchObject({
-      ...decisions["1/2022"]?.[1],
-      proof: "confirmed",
-    });
-  });
-
   it("indexes the open vote and its nominees for the desk", () => {
     const { after, folder } = upgraded;
     const opened = after.filter(({ SK }) => SK.startsWith("OPENED#"));
     expect(opened.map(({ sessionIds }) => sessionIds)).toEqual([
       Object.keys(folder.facts().sessions),
+      ...(hasBlocVote ? [[blocSessionId]] : []),
     ]);
-    const waiting = after.filter(({ queuePK }) => String(queuePK).includes("#cluster-vote"));
+    const waiting = after.filter(({ queuePK }) =>
+      String(queuePK).startsWith("QUEUE#co-thi-dua-2022#cluster-vote"),
+    );
     expect(waiting).toHaveLength(
       (Object.values(folder.facts().sessions)[0]?.["nominees"] as unknown[]).length,
     );
@@ -199,13 +252,10 @@ describe.each<FixtureName>([
     );
   });
 
-  it("answers every emailed link as its release did, without sending email", async () => {
-    const { host, folder } = upgraded;
-    const mails = () => readRows(folder.data).filter(({ SK }) => SK === "MAIL").length;
+  it("sends no email when a link is opened", async () => {
+    const mails = () => readRows(upgraded.folder.data).filter(({ SK }) => SK === "MAIL").length;
     const mailsBefore = mails();
-    for (const [path, { status }] of Object.entries(folder.facts().links)) {
-      expect([path, (await createBrowser(host.url).open(path)).status]).toEqual([path, status]);
-    }
+    await openEmailedLinks(upgraded.host);
     expect(mails()).toBe(mailsBefore);
   });
 
@@ -227,7 +277,7 @@ describe.each<FixtureName>([
     const { host, folder } = upgraded;
     const { links } = folder.facts();
     const unused = linksOf("ballot").filter((path) => links[path]?.title.startsWith("Phiếu bầu"));
-    expect(unused).toHaveLength(3);
+    expect(unused).toHaveLength(hasBlocVote ? 6 : 3);
     for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
     for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(false);
     for (const link of linksOf("sign")) await signByLink(host.url, link);
@@ -241,6 +291,10 @@ describe.each<FixtureName>([
       .poll(() => get("decisions/2/2022"))
       .toMatchObject({ state: "published", proof: "confirmed" });
     await host.settled();
+    if (hasBlocVote)
+      expect(readRows(folder.data)).toContainEqual(
+        expect.objectContaining({ SK: "SESSION", id: blocSessionId, state: "announced" }),
+      );
     const winners = readRows(folder.data).filter(
       ({ queuePK }) => queuePK === "QUEUE#co-thi-dua-2022#appraisal",
     );

@@ -7,6 +7,7 @@ import {
 import { registryLayoutKey } from "../../../../schemas/runtime/tables.ts";
 import type { DataFormatStore, MigrationOptions } from "../../../ports/migrations.ts";
 import { indexEmails } from "./index-emails.ts";
+import { indexLinks } from "./index-links.ts";
 import { indexUnsubmitted } from "./index-unsubmitted.ts";
 import {
   beginSeatLog,
@@ -37,6 +38,7 @@ const implementations: Readonly<
   "sign-imported-awards": signImportedAwards,
   "index-unsubmitted": indexUnsubmitted,
   "index-emails": indexEmails,
+  "index-links": indexLinks,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

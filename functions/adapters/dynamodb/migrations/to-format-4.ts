@@ -1,9 +1,9 @@
-import { Link } from "../../../../schemas/auth/link.ts";
 import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import { buildAppraisalKeys, buildRecipientKeys } from "../desk/task-keys.ts";
+import { buildAppraisalKeys } from "../desk/task-keys.ts";
 import { keys } from "../keys.ts";
 import { AwardRow, signedAwardFields } from "../awards/dynamo-imported-awards.ts";
+import { indexLinks } from "./index-links.ts";
 import { indexNominations, type MigrationContext } from "./to-format-2.ts";
 
 /**
@@ -12,12 +12,7 @@ import { indexNominations, type MigrationContext } from "./to-format-2.ts";
  */
 export const indexTasks = async (context: MigrationContext): Promise<void> => {
   const { table, scanner } = context;
-  for await (const links of scanner.pages(Link, { PK: "LINK#", SK: "LINK" })) {
-    await mapInBatches(links, async (link) => {
-      const set = link.void === undefined && buildRecipientKeys(link);
-      if (set) await table.write([{ at: keys.link(link.hash), set, when: "present" }]);
-    });
-  }
+  await indexLinks(context);
   for await (const stages of scanner.pages(StageRecord, { PK: "NOMINATION#", SK: "STAGE#" })) {
     await mapInBatches(stages, async (stage) => {
       const set = buildAppraisalKeys(stage);
