@@ -140,6 +140,26 @@ export const reviewSeatVacantMail = (
     ],
   );
 
+/** Only an alliance can send its own submission, so the desk cannot give this stage to another. */
+export const dispatchSeatVacantMail = (
+  context: NominationMailContext,
+  body: string,
+  occasion: string,
+): Mail =>
+  buildNominationMail(
+    context,
+    "review-recused",
+    occasion,
+    `Chưa có người trình khen thưởng: ${context.nomination.nominee.name}, ${awardName(context.nomination)}`,
+    [
+      paragraph(
+        `Hồ sơ dưới đây đang chờ ${body} lập văn bản, mà ở đó chưa có ai giữ vai trò thẩm định. Nơi khác không làm thay được việc này. Xin nhờ quản trị danh bạ ghi người vào vai trò đó: người ấy nhận được hồ sơ ngay.`,
+      ),
+      nominationFactsBlock(context, "dispatch"),
+      nominationPageButton(context, "Xem hồ sơ"),
+    ],
+  );
+
 /** Builds the receipt email for a submitted dossier, naming its current holder. */
 export const submittedMail = (
   context: NominationMailContext,

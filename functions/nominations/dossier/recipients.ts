@@ -7,6 +7,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {
   allReviewersRecusedMail,
+  dispatchSeatVacantMail,
   reviewSeatVacantMail,
   submittedMail,
   type NominationMailContext,
@@ -95,7 +96,7 @@ export async function buildSubmissionReceipts(
 }
 
 /**
- * Builds emails asking the desk to reassign a review whose seat is vacant or has only recused
+ * Builds emails that alert the desk to a review whose seat is vacant or has only recused
  * holders. Eligible reviewers get the daily digest instead. `attempt` distinguishes requests, so
  * that a retry sends no duplicates.
  */
@@ -119,7 +120,9 @@ export async function buildNoReviewerAlerts(
   if (submittedListId(nomination) !== undefined) return [];
   const body = await deps.registry.findOrganisation(holder.organisationId);
   return buildMailsForDesk(deps, nomination, (context) =>
-    reviewSeatVacantMail(context, stage, body?.name ?? "", occasion),
+    stage === "dispatch"
+      ? dispatchSeatVacantMail(context, body?.name ?? "", occasion)
+      : reviewSeatVacantMail(context, stage, body?.name ?? "", occasion),
   );
 }
 
