@@ -15,7 +15,7 @@ import { step } from "../../platform/step.ts";
 import { listOutages, mergeOutages } from "../../votes/session/manage/downtime.rules.ts";
 import { extendForDowntime } from "../../votes/session/manage/extend-for-downtime.ts";
 import { findSilence, isTimeToWarn, silenceOf } from "../../votes/turnout/silence.rules.ts";
-import { warnOfSilence } from "../../votes/turnout/warn-of-silence.ts";
+import { loadOrganisers, warnOfSilence } from "../../votes/turnout/warn-of-silence.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -161,16 +161,16 @@ const findSilentVotes = async (
     const silence = session && findSilence(session, box, now);
     if (!silence) return [];
     const atRiskUntil = silence === "at-risk" ? session.closesAt : undefined;
+    const organisers = await loadOrganisers(deps, session);
     if (before && silenceOf(before) === silence && before.atRiskUntil === atRiskUntil)
-      return [before];
-    const chair = await warnOfSilence(deps, session, silence);
+      return [{ ...before, ...organisers }];
+    await warnOfSilence(deps, session, organisers, silence);
     const vote = {
       sessionId: id,
       title: session.title,
-      ...(session.allianceId !== undefined && { allianceId: session.allianceId }),
       since: now,
       closed: silence === "closed",
-      chair,
+      ...organisers,
     };
     if (atRiskUntil !== undefined) return [{ ...vote, atRiskUntil }];
     log("warn", "Almost nobody has voted", { recordId: id, metric: "SilentVotes" });

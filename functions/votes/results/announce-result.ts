@@ -1,4 +1,4 @@
-import { loadOverseerSeat } from "../session/find-session.ts";
+import { loadActingOpener, loadOverseerSeat } from "../session/find-session.ts";
 import { undecidedMail } from "./undecided.mails.ts";
 import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
@@ -68,9 +68,9 @@ export async function announceResult(
     session.state === "announced"
       ? session
       : await deps.sessions.save({ ...session, state: "announced" });
-  await notifyOpener(deps, announced);
+  const openerId = await notifyOpener(deps, announced);
   await mapInBatches(
-    listVotersExcept(announced.openedBy, announced),
+    listVotersExcept(openerId, announced),
     (voter) => deps.mailer.send(buildVoterResultMail(announced, voter, deps.publicUrl)),
     5,
   );
@@ -112,7 +112,7 @@ const loadOpenerAndOverseers = async (
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   session: Session,
 ): Promise<SessionMailRecipient[]> => {
-  const opener = await registry.findPerson(session.openedBy);
+  const opener = await loadActingOpener({ clock, registry }, session);
   const seat = await loadOverseerSeat({ registry }, session);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   return [...(opener ? [opener] : []), ...desk.map(({ person }) => person)].map(
@@ -212,20 +212,24 @@ const recordUndecided = async (
 };
 
 const notifyOpener = async (
-  { registry, mailer, publicUrl }: Pick<Deps, "mailer" | "publicUrl" | "registry">,
+  { clock, registry, mailer, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
-): Promise<void> => {
-  const opener = await registry.findPerson(session.openedBy);
-  if (!opener) return;
+): Promise<string | undefined> => {
+  const opener = await loadActingOpener({ clock, registry }, session);
+  if (!opener) return undefined;
   const to = { personId: opener.id, name: opener.name, email: opener.email };
   await mailer.send(buildOpenerResultMail(session, to, publicUrl));
+  return opener.id;
 };
 
 /**
  * Returns everyone invited to vote in any round, without duplicates. Excludes the opener, who gets
  * a separate email.
  */
-const listVotersExcept = (openedBy: string, session: Session): SessionMailRecipient[] => {
+const listVotersExcept = (
+  openedBy: string | undefined,
+  session: Session,
+): SessionMailRecipient[] => {
   const deputies = session.results
     .flatMap(({ mandates = [] }) => mandates)
     .map(({ deputyId, name, email }) => ({ personId: deputyId, name, email }));

@@ -1,6 +1,6 @@
 import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { Cluster, Season, Seat } from "../../../schemas/registry/registry.ts";
+import type { Cluster, Person, Season, Seat } from "../../../schemas/registry/registry.ts";
 import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
@@ -84,15 +84,38 @@ const loadSessionWithSeason = async (
   return { session, season, clusters: bloc ? [bloc] : [] };
 };
 
+/** Loads a session's cluster or bloc as it is today. Undefined for the council. */
+export async function loadSessionCluster(
+  { registry }: Pick<Deps, "registry">,
+  { seasonId, clusterId }: Session,
+): Promise<Cluster | undefined> {
+  if (clusterId === undefined) return undefined;
+  const season = await registry.findSeason(seasonId);
+  return season && registry.findCluster(clusterId, season.year);
+}
+
+/** Loads the person who opened a session, if they can still manage it. */
+export async function loadActingOpener(
+  deps: Pick<Deps, "clock" | "registry">,
+  session: Session,
+): Promise<Person | undefined> {
+  const [person, seats, cluster] = await Promise.all([
+    deps.registry.findPerson(session.openedBy),
+    deps.registry.listSeatsByPerson(session.openedBy, toLocalDate(deps.clock.now())),
+    loadSessionCluster(deps, session),
+  ]);
+  const mayManage =
+    person && mayManageSession({ person, seats }, session, cluster ? [cluster] : []);
+  return mayManage ? person : undefined;
+}
+
 /** Loads the seat that oversees a session. After a merger, a bloc's is the successor's reviewer. */
 export async function loadOverseerSeat(
   { registry }: Pick<Deps, "registry">,
   session: Session,
 ): Promise<Seat> {
   if (session.allianceId === undefined) return overseerSeat(session);
-  const season = await registry.findSeason(session.seasonId);
-  const bloc = season && (await registry.findCluster(session.clusterId ?? "", season.year));
-  return overseerSeat(bloc ?? session);
+  return overseerSeat((await loadSessionCluster({ registry }, session)) ?? session);
 }
 
 /** A season, that year's clusters, and the season's sessions that a viewer may see. */

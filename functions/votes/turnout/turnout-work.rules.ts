@@ -1,25 +1,41 @@
 import type { Instant } from "../../../schemas/primitives.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
+import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
+import type { SilentVote } from "../../../schemas/runtime/operation.ts";
+import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
 
-/** Those who got the warning by email have it as a task until the vote closes. */
+export const listWarnedSeats = (vote: SilentVote): Seat[] => [
+  ...(vote.chair ? [vote.chair] : []),
+  overseerSeat(vote),
+];
+
+/**
+ * A vote's chair and its overseers have the warning as a task until it closes. The council's chair
+ * can only call on the members, since the desk manages that session.
+ */
 export function turnoutWork(
-  { vote: { chair, since }, session }: WorkRecords["turnout"],
+  { vote, session }: WorkRecords["turnout"],
   now: Instant,
-): Obligation<"turnout">[] {
-  const { id, state, closesAt: due, title: name, openedBy } = session;
+): Obligation<"callMembers" | "turnout">[] {
+  const { id, state, closesAt: due, title: name } = session;
   if (state !== "open" || due <= now) return [];
+  const request = {
+    subject: { id, name },
+    responsible: listWarnedSeats(vote),
+    since: vote.since,
+    deadline: { due },
+    href: routes.session(id),
+    group: { key: id, name },
+    digest: "never",
+  } as const;
+  if (session.body !== "council") return [{ ...request, kind: "turnout" }];
+  const isDesk = (viewer: Viewer) => findDeskSeat(viewer) !== undefined;
   return [
-    {
-      kind: "turnout",
-      subject: { id, name },
-      responsible: [{ personId: openedBy }, ...(chair ? [chair] : []), deskSeat],
-      since,
-      deadline: { due },
-      href: routes.session(id),
-      group: { key: id, name },
-      digest: "never",
-    },
+    { ...request, kind: "turnout", mayAct: isDesk },
+    { ...request, kind: "callMembers", mayAct: (viewer) => !isDesk(viewer) },
   ];
 }

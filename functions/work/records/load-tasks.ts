@@ -1,6 +1,6 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Organisation } from "../../../schemas/registry/registry.ts";
+import type { Organisation, Seat } from "../../../schemas/registry/registry.ts";
 import type { MissedDrafts } from "../../../schemas/nominations/stage.ts";
 import { addSeconds, endOfDay, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
@@ -8,6 +8,7 @@ import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { missedDraftDays } from "../../nominations/submit/submit-work.rules.ts";
 import { groupObjections } from "../../objections/answer/objection-work.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
+import { listWarnedSeats } from "../../votes/turnout/turnout-work.rules.ts";
 import { findStageWork, listWork, type Work } from "../kinds.rules.ts";
 import { stallWork } from "../stalls/stall-work.rules.ts";
 import { findCurrentStall } from "../stalls/stall.rules.ts";
@@ -151,8 +152,10 @@ async function loadStalledWork(deps: WorkDeps, { stalls, known }: PersonLists) {
 }
 
 async function loadTurnoutWork({ clock, taskSources }: WorkDeps, viewer: Viewer): Promise<Work[]> {
-  if (!findViewerSeat(viewer, ["desk", "cluster-voter", "council-chair"])) return [];
-  const votes = (await taskSources.listSilentVotes()).filter(({ closed }) => !closed);
+  const holds = ({ role, organisationId }: Seat) => findViewerSeat(viewer, [role], organisationId);
+  const votes = (await taskSources.listSilentVotes()).filter(
+    (vote) => !vote.closed && listWarnedSeats(vote).some(holds),
+  );
   const perVote = votes.map(async (vote) => {
     const session = await taskSources.findSessionHead(vote.sessionId);
     return session ? listWork("turnout", { vote, session }, clock.now()) : [];
