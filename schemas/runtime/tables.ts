@@ -34,3 +34,6 @@ export const registryLayoutKey = {
   PK: "REGISTRY-LAYOUT",
   SK: "REGISTRY-LAYOUT",
 } as const;
+
+/** DynamoDB's limits on a key of a table or an index, in UTF-8 bytes. No key may be empty. */
+export const maxKeyBytes = { partition: 2048, sort: 1024 } as const;

@@ -4,6 +4,7 @@ import { createCachedReader } from "../../platform/request-cache.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { callAws } from "../aws-errors.ts";
+import { isStorableKey } from "./key-limits.ts";
 import { type ItemKey, isRegistryKey } from "./keys.ts";
 import type { TableClient } from "./table-client.ts";
 
@@ -20,16 +21,6 @@ const firstBackoffMs = 25;
 const maxBackoffMs = 1_000;
 /** Responses in a row that bring no progress, after which the read fails. */
 const maxStalls = 5;
-
-const maxPartitionKeyBytes = 2048;
-const maxSortKeyBytes = 1024;
-
-/** DynamoDB rejects the whole request for an empty or oversized key, which a URL can supply. */
-const isStorable = ({ PK, SK }: ItemKey): boolean =>
-  PK !== "" &&
-  SK !== "" &&
-  Buffer.byteLength(PK) <= maxPartitionKeyBytes &&
-  Buffer.byteLength(SK) <= maxSortKeyBytes;
 
 const toCacheKey = (key: Readonly<Record<string, unknown>>) =>
   JSON.stringify([key["PK"], key["SK"]]);
@@ -59,7 +50,7 @@ export const createBatchReader = (client: TableClient, TableName: string): ReadI
   const cachedRegistry = createCachedReader<Item | undefined>(undefined, "registry");
   return (key) =>
     (isRegistryKey(key) ? cachedRegistry : cached)(toCacheKey(key), async () => {
-      if (!isStorable(key)) return undefined;
+      if (!isStorableKey(key)) return undefined;
       pendingKeys.push(key);
       pendingBatch ??= flush();
       return (await pendingBatch).get(toCacheKey(key));

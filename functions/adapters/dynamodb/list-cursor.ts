@@ -1,7 +1,7 @@
-type KeyAttributes = Readonly<Record<string, string>>;
+import { maxKeyBytes } from "../../../schemas/runtime/tables.ts";
+import { isKeyValue, truncateKey } from "./key-limits.ts";
 
-/** DynamoDB's size limit for a sort key. */
-const maxKeyBytes = 1024;
+type KeyAttributes = Readonly<Record<string, string>>;
 
 /** Encodes a DynamoDB `LastEvaluatedKey` as a URL-safe pagination cursor. */
 export const encodeCursor = (key: Readonly<Record<string, unknown>> | undefined) =>
@@ -22,7 +22,11 @@ export const decodeCursor = (
   const names = new Set([...Object.keys(partition), ...otherKeyNames]);
   const isValid =
     Object.keys(key).length === names.size &&
-    [...names].every((name) => name in key && key[name] === (partition[name] ?? key[name]));
+    [...names].every((name) =>
+      name in partition
+        ? key[name] === partition[name]
+        : isKeyValue(key[name] ?? "", maxKeyBytes.sort),
+    );
   return isValid ? key : undefined;
 };
 
@@ -32,9 +36,12 @@ export type KeyRange = { readonly from: string; readonly to: string };
 /** Sorts after any character in a key. */
 const maxCharacter = "\u{10FFFF}";
 
+/** Leaves room for `maxCharacter`, which has four bytes. */
+const maxPrefixBytes = maxKeyBytes.sort - 4;
+
 export const toKeyRange = (prefix: string, throughPrefix = prefix): KeyRange => ({
-  from: prefix,
-  to: `${throughPrefix}${maxCharacter}`,
+  from: truncateKey(prefix, maxPrefixBytes),
+  to: `${truncateKey(throughPrefix, maxPrefixBytes)}${maxCharacter}`,
 });
 
 /** DynamoDB orders strings by their UTF-8 bytes. */
@@ -58,7 +65,4 @@ const parseCursor = (cursor: string): KeyAttributes | undefined => {
 };
 
 const isKeyPart = (value: unknown): value is string =>
-  typeof value === "string" &&
-  value !== "" &&
-  value.isWellFormed() &&
-  Buffer.byteLength(value) <= maxKeyBytes;
+  typeof value === "string" && isKeyValue(value, maxKeyBytes.partition);

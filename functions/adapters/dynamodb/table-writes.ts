@@ -1,5 +1,6 @@
 import type { TransactWriteCommandInput } from "@aws-sdk/lib-dynamodb";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { truncateIndexKeys } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
 
 /** The condition of a write: the item is absent, is present, or has the given version or state. */
@@ -38,7 +39,10 @@ type TransactItem = NonNullable<TransactWriteCommandInput["TransactItems"]>[numb
  * tables.
  */
 export const toTransactItem = (TableName: string, write: TableWrite): TransactItem => {
-  if ("put" in write) return { Put: { TableName, Item: write.put, ...buildCondition(write.when) } };
+  if ("put" in write)
+    return {
+      Put: { TableName, Item: truncateIndexKeys(write.put), ...buildCondition(write.when) },
+    };
   if ("remove" in write) {
     return { Delete: { TableName, Key: write.remove, ...buildCondition(write.when) } };
   }
@@ -47,7 +51,7 @@ export const toTransactItem = (TableName: string, write: TableWrite): TransactIt
     const { ConditionExpression = "", ...names } = buildCondition(write.when);
     return { ConditionCheck: { TableName, Key: write.check, ConditionExpression, ...names } };
   }
-  const entries = Object.entries(write.set);
+  const entries = Object.entries(truncateIndexKeys(write.set));
   const added = Object.entries(write.add ?? {});
   const condition = buildCondition(write.when);
   return {

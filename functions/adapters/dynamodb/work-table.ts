@@ -1,12 +1,14 @@
 import { ConditionalCheckFailedException } from "@aws-sdk/client-dynamodb";
 import type { QueryCommandOutput } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
-import { workTable, type IndexName } from "../../../schemas/runtime/tables.ts";
+import { maxKeyBytes, workTable, type IndexName } from "../../../schemas/runtime/tables.ts";
 import type { Page } from "../../ports/paging.ts";
 import { createCachedReader } from "../../platform/request-cache.ts";
+import { InvalidInput } from "../../platform/pure/errors.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { callAws } from "../aws-errors.ts";
 import { retryTransaction } from "./ballots/ballot-transaction.ts";
+import { isStorableKey, truncateIndexKeys, truncateKey } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
 import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
 import { createBatchReader } from "./batch-reader.ts";
@@ -14,6 +16,7 @@ import { createTableClient } from "./table-client.ts";
 import { createBatchWriter } from "./batch-writer.ts";
 import {
   toTransactItem,
+  getWriteKey,
   asStandaloneWrite,
   type StandaloneWrite,
   mergeUpdates,
@@ -74,7 +77,6 @@ export const dynamoWorkTable = (TableName: string) => {
 
   const runQuery = (request: Query, Select?: "COUNT"): Promise<QueryCommandOutput> => {
     const {
-      partition,
       index,
       prefix,
       throughPrefix,
@@ -86,21 +88,24 @@ export const dynamoWorkTable = (TableName: string) => {
       hasAttribute,
       inForceOn,
     } = request;
+    const partition = truncateKey(request.partition, maxKeyBytes.partition);
     const range = prefix === undefined ? undefined : toKeyRange(prefix, throughPrefix);
-    // DynamoDB rejects a range that starts after its end; such a range holds nothing.
-    if (range && !isInRange(range.from, range)) return Promise.resolve({ $metadata: {} });
+    // DynamoDB rejects an empty key, and a range that starts after its end. Neither holds anything.
+    if (partition === "" || (range && !isInRange(range.from, range)))
+      return Promise.resolve({ $metadata: {} });
     const { partitionKey, sortKey } = getKeySchema(index);
     const start = decodeCursor(cursor, { [partitionKey]: partition }, [sortKey, ...tableKeyNames]);
     // It also rejects a start key outside the range, so such a cursor restarts the list.
     const canResume = !range || isInRange(start?.[sortKey] ?? "", range);
+    // A range equals begins_with on DynamoDB. The embedded database answers begins_with by
+    // scanning the partition and ignoring case, but a range by its index.
+    const bounds = range?.from ? "BETWEEN :s AND :t" : "<= :t";
     const input = {
       TableName,
       IndexName: index,
       Select,
       ConsistentRead: index === undefined,
-      // A range equals begins_with on DynamoDB. The embedded database answers begins_with by
-      // scanning the partition and ignoring case, but a range by its index.
-      KeyConditionExpression: prefix === undefined ? "#p = :p" : "#p = :p AND #s BETWEEN :s AND :t",
+      KeyConditionExpression: range ? `#p = :p AND #s ${bounds}` : "#p = :p",
       ExpressionAttributeNames: {
         "#p": partitionKey,
         ...(prefix !== undefined && { "#s": sortKey }),
@@ -113,7 +118,7 @@ export const dynamoWorkTable = (TableName: string) => {
       },
       ExpressionAttributeValues: {
         ":p": partition,
-        ...(range && { ":s": range.from, ":t": range.to }),
+        ...(range && { ":t": range.to, ...(range.from !== "" && { ":s": range.from }) }),
         ...(nameContains !== undefined && { ":n": nameContains }),
         ...(inForceOn !== undefined && { ":d": inForceOn }),
       },
@@ -149,7 +154,7 @@ export const dynamoWorkTable = (TableName: string) => {
   const isApplied = async (write: StandaloneWrite): Promise<boolean> => {
     const { PK, SK } = "put" in write ? write.put : write.at;
     const { Item = {} } = await client.get({ TableName, Key: { PK, SK }, ConsistentRead: true });
-    const expected = Object.entries("put" in write ? write.put : write.set);
+    const expected = Object.entries(truncateIndexKeys("put" in write ? write.put : write.set));
     return expected.every(([name, value]) => canonicalJson(Item[name]) === canonicalJson(value));
   };
 
@@ -225,6 +230,8 @@ export const dynamoWorkTable = (TableName: string) => {
 
     /** Applies the writes atomically. Throws `StaleWrite` if a condition fails. */
     write: async (writes: readonly TableWrite[]): Promise<void> => {
+      if (!writes.map(getWriteKey).every(isStorableKey))
+        throw new InvalidInput("An id is empty, or too long to be a key");
       const standalone = asStandaloneWrite(writes);
       await (standalone ? callAws(writeSingle(standalone)) : writeTransaction(writes));
     },

@@ -3,6 +3,7 @@ import type { Caller } from "../../access.ts";
 import { isRecord } from "../../is-record.ts";
 import { Refusal } from "../emulator.ts";
 import type { ForwardRequest } from "./forward.ts";
+import { assertWithinLimits } from "./request-limits.ts";
 
 const readOperations = /^(Get|Query|Scan|BatchGet|TransactGet|Describe|List)/;
 
@@ -23,6 +24,7 @@ export const createAuthorizer =
   async (operation, input) => {
     try {
       assertAuthorized(caller, names, operation, input);
+      assertWithinLimits(operation, input);
       const pending = forward(operation, JSON.stringify(input), readOperations.test(operation));
       const { status, body } = await pending.catch(throwUnavailable);
       return { status, body: fieldsOf(JSON.parse(body)) };
