@@ -70,7 +70,7 @@ export const DossierFile = z.discriminatedUnion("state", [
     /** Sort key within the slot. Files stored without one come first, oldest first. */
     position: PositiveInt.optional(),
     thumbnail: Thumbnail.optional(),
-    /** Degrees clockwise by which a photo is displayed. No hash covers it. */
+    /** Degrees clockwise by which a photo is displayed. The dossier's hash does not cover it. */
     turned: z.literal([90, 180, 270]).optional(),
     /**
      * Set on a document generated from the nomination's text. It is removed from the dossier when

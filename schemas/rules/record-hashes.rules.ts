@@ -1,6 +1,6 @@
 import { DossierFile, DossierVersion } from "../files/dossier.ts";
 import { Nomination } from "../nominations/nomination.ts";
-import type { Digest } from "../primitives.ts";
+import type { Digest, Id } from "../primitives.ts";
 import { StageRecord } from "../nominations/stage.ts";
 import { digestWithout } from "../values/audit-chain.ts";
 
@@ -45,6 +45,8 @@ export const openNominationHashKey = "nomination";
  */
 export const amendmentHashKey = "amendment";
 
+export const fileHashKey = (id: Id): string => `file ${id}`;
+
 /**
  * Hashes a nomination's records, keyed by record name. Each event stores the hashes of the records
  * that it wrote, so a record altered later no longer matches its history.
@@ -76,7 +78,7 @@ export const hashNominationRecords = (
   }
   for (const file of files) {
     const digest = digestWithout(DossierFile.parse(file), ["removed"], sha256);
-    digests.set(`file ${file.id}`, digest);
+    digests.set(fileHashKey(file.id), digest);
     if (file.removed) digests.set(`removal of ${file.id}`, digest);
   }
   for (const dossier of dossiers)

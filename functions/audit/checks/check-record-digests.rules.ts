@@ -1,10 +1,17 @@
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import {
   amendmentHashKey,
+  fileHashKey,
   hashNominationRecords,
   openNominationHashKey,
 } from "../../../schemas/rules/record-hashes.rules.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
+import {
+  listArrangements,
+  listFormsBeforeMergers,
+  listFormsWithObjection,
+} from "./earlier-forms.rules.ts";
 
 /**
  * Compares each stored record of a nomination with the digest in the audit event that wrote it (the
@@ -12,9 +19,11 @@ import type { NominationRecord } from "./check-nominations.rules.ts";
  */
 export const checkRecordDigests = (
   records: readonly NominationRecord[],
+  alliances: readonly Organisation[],
   sha256: (text: string) => string,
 ): VerificationCheck => {
-  const comparisons = records.map((record) => compareDigests(record, sha256));
+  const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
+  const comparisons = records.map((record) => compareDigests(record, alliancesById, sha256));
   const [all, older] = [
     sum(comparisons.map((comparison) => comparison.all)),
     sum(comparisons.map((comparison) => comparison.older)),
@@ -32,30 +41,63 @@ export const checkRecordDigests = (
 const sum = (numbers: readonly number[]): number =>
   numbers.reduce((total, value) => total + value, 0);
 
-const compareDigests = (record: NominationRecord, sha256: (text: string) => string) => {
-  const { nomination, events } = record;
-  const currentDigests = hashNominationRecords(record, sha256);
-  const recordedDigests = new Map<string, Set<string>>();
+/** Returns the digests that the events hold for each record, oldest first. */
+const listRecordedDigests = ({ nomination, events }: NominationRecord) => {
+  const recorded = new Map<string, readonly string[]>();
   for (const { left = {} } of events) {
     for (const [name, digest] of Object.entries(left)) {
       const keepsOnlyLatest = name === openNominationHashKey || name === amendmentHashKey;
-      const before = keepsOnlyLatest ? [] : (recordedDigests.get(name) ?? []);
-      recordedDigests.set(name, new Set([...before, digest]));
+      recorded.set(name, [...(keepsOnlyLatest ? [] : (recorded.get(name) ?? [])), digest]);
     }
   }
   // The digest of the open nomination no longer applies once it is closed.
-  if (nomination.state === "closed") recordedDigests.delete(openNominationHashKey);
-  const names = [...new Set([...Object.keys(currentDigests), ...recordedDigests.keys()])];
+  if (nomination.state === "closed") recorded.delete(openNominationHashKey);
+  return recorded;
+};
+
+/**
+ * A record must match its latest digest. It must also match the earlier ones, apart from the fields
+ * that a user may change: otherwise an appended event could replace what a checkpoint has locked.
+ */
+const compareDigests = (
+  record: NominationRecord,
+  alliances: ReadonlyMap<string, Organisation>,
+  sha256: (text: string) => string,
+) => {
+  const { nomination, events, files } = record;
+  const recorded = listRecordedDigests(record);
+  const hash = (parts: Partial<NominationRecord>) =>
+    hashNominationRecords({ nomination, stages: [], files: [], dossiers: [], ...parts }, sha256);
+  const current = hash(record);
+  const homes = listFormsBeforeMergers(nomination, alliances);
+  const latestForms = [current, ...homes.map((form) => hash({ nomination: form }))];
+  const earlierForms = [
+    ...latestForms,
+    ...homes
+      .flatMap((form) => listFormsWithObjection(form, events))
+      .map((form) => hash({ nomination: form })),
+    ...files
+      .filter(({ id }) => new Set(recorded.get(fileHashKey(id))).size > 1)
+      .flatMap(listArrangements)
+      .map((form) => hash({ files: [form] })),
+  ];
+  const isIntact = (name: string) =>
+    recorded
+      .get(name)
+      ?.every((digest, index, all) =>
+        (index === all.length - 1 ? latestForms : earlierForms).some(
+          (form) => form[name] === digest,
+        ),
+      ) ?? false;
+
+  const names = [...new Set([...Object.keys(current), ...recorded.keys()])];
   const hasDigestsFromStart = events[0]?.left !== undefined;
-  const older = hasDigestsFromStart ? [] : names.filter((name) => !recordedDigests.has(name));
+  const older = hasDigestsFromStart ? [] : names.filter((name) => !recorded.has(name));
   return {
     all: names.length,
     older: older.length,
     differences: names
-      .filter((name) => !older.includes(name))
-      .filter((name) =>
-        [...(recordedDigests.get(name) ?? [""])].some((digest) => digest !== currentDigests[name]),
-      )
+      .filter((name) => !older.includes(name) && !isIntact(name))
       .map(
         (name) =>
           `${nomination.nominee.name} (${nomination.id}): ${name} was changed after it was recorded`,

@@ -46,6 +46,7 @@ export async function verifyNominations(
     | "hasher"
     | "files"
     | "nominations"
+    | "registry"
     | "seatChanges"
     | "sessions"
     | "checkSignedCopy"
@@ -70,7 +71,7 @@ export async function verifyNominations(
       ...checks,
       checkAuditChains(records, deps.hasher),
       checkDossiers(records, deps.hasher),
-      checkRecordDigests(records, deps.hasher),
+      checkRecordDigests(records, await deps.registry.listAlliances(), deps.hasher),
       await verifyDossierFiles(deps, records),
       ...(await verifySubmissions(deps, records)),
       ...(await verifyCheckpoints(deps, { records, sessions, decisions })),

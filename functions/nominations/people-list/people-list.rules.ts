@@ -34,8 +34,8 @@ export const sharedDocumentSlots = (
 
 /**
  * Fills a nomination's empty slots with its list's shared documents, as its own file records that
- * point to the same bytes. Filled slots are left alone. Returns undefined when there is nothing to
- * add.
+ * point to the same bytes. Filled slots are left alone, and a copy that the officer removed stays
+ * removed. Returns undefined when there is nothing to add.
  */
 export const addSharedDocuments = (
   nomination: Nomination,
@@ -48,6 +48,7 @@ export const addSharedDocuments = (
   const copies = papers
     .filter(({ slot }) => emptySlots.some((entry) => entry.slot === slot))
     .flatMap(({ files }) => files)
+    .filter(({ id }) => !ownFiles.some((own) => own.id === id))
     .map((file) => ({ ...file, nominationId: nomination.id, receivedAt: at }));
   return copies.length === 0
     ? undefined

@@ -24,7 +24,7 @@ describe("a closed nomination", () => {
       left.length === 0 ? [event] : left.map((digests) => ({ ...event, left: digests }));
     const chain = { id: nomination.id, eventCount: 0, chainHead: genesisHash };
     const events = chainEvents(chain, newEvents, sha256Hex);
-    return checkRecordDigests([{ nomination, events, ...others }], sha256Hex);
+    return checkRecordDigests([{ nomination, events, ...others }], [], sha256Hex);
   };
 
   it("is reported as older, not as tampered, when its events lack record digests", () => {
