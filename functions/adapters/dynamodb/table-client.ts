@@ -19,6 +19,7 @@ import {
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import { invalidateRequestCache } from "../../platform/request-cache.ts";
 import { isRegistryKey } from "./keys.ts";
+import { retryConflicts } from "./write-conflicts.ts";
 
 type Attributes = Readonly<Record<string, unknown>> | undefined;
 
@@ -26,7 +27,8 @@ export type TableClient = ReturnType<typeof createTableClient>;
 
 /**
  * The only way to DynamoDB, for both tables. It hides the SDK's `send`, so that no write can leave
- * the request cache stale. The endpoint comes from the environment.
+ * the request cache stale or fail on a passing conflict.
+ * The endpoint comes from the environment.
  */
 export function createTableClient() {
   const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()), {
@@ -53,7 +55,7 @@ async function write<Result>(
   send: () => Promise<Result>,
 ): Promise<Result> {
   try {
-    const result = await send();
+    const result = await retryConflicts(send);
     invalidateRequestCache(items.some((item) => isRegistryKey({ SK: String(item?.["SK"]) })));
     return result;
   } catch (error) {

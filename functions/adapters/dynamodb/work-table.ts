@@ -7,7 +7,6 @@ import { createCachedReader } from "../../platform/request-cache.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { callAws } from "../aws-errors.ts";
-import { retryTransaction } from "./ballots/ballot-transaction.ts";
 import { isStorableKey, truncateIndexKeys, truncateKey } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
 import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
@@ -174,8 +173,7 @@ export const dynamoWorkTable = (TableName: string) => {
 
   const writeTransaction = createBatchWriter(async (writes) => {
     const TransactItems = mergeUpdates(writes).map((write) => toTransactItem(TableName, write));
-    // Transactions that increment the same totals can conflict.
-    await callAws(retryTransaction(() => client.transact({ TransactItems })));
+    await callAws(client.transact({ TransactItems }));
   });
 
   return {

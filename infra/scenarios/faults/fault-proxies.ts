@@ -7,12 +7,11 @@ import type { Endpoints } from "../../local/host/settings.ts";
 export const faultableServices = ["dynamodb", "s3", "states", "ses", "kms"] as const;
 export type FaultableService = (typeof faultableServices)[number];
 
+/** An error response. `details` are further fields of its JSON body. */
+type ErrorReply = { readonly status: number; readonly error: string; readonly details?: object };
+
 /** What a proxy does with a request: forward a body, answer it, or drop the connection. */
-type Treatment =
-  | { readonly forward: Buffer }
-  | { readonly status: number; readonly error: string }
-  | { readonly json: object }
-  | "drop";
+type Treatment = { readonly forward: Buffer } | ErrorReply | { readonly json: object } | "drop";
 
 /** Decides on a request by its body. `over` resolves when the fault ends. */
 export type Fault = (body: Buffer, over: Promise<unknown>) => Treatment | Promise<Treatment>;
@@ -82,7 +81,7 @@ export const createFaultProxies = (): FaultProxies => {
 
 const sendError = (
   name: FaultableService,
-  { status, error }: { readonly status: number; readonly error: string },
+  { status, error, details }: ErrorReply,
   response: ServerResponse,
 ): void => {
   const message = "Injected fault";
@@ -92,7 +91,7 @@ const sendError = (
     return;
   }
   response.writeHead(status, { "content-type": "application/json", "x-amzn-errortype": error });
-  response.end(JSON.stringify({ __type: error, message }));
+  response.end(JSON.stringify({ __type: error, message, ...details }));
 };
 
 /** Forwards the headers of an unchanged body as they are, so the signature stays valid. */

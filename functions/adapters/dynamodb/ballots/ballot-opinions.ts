@@ -9,11 +9,7 @@ import {
   queryBoxItems,
   boxKeyPrefixes,
 } from "./ballot-table.ts";
-import {
-  isRetryableCancellation,
-  retryTransaction,
-  getCancellationReasons,
-} from "./ballot-transaction.ts";
+import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
 
@@ -67,7 +63,7 @@ export const createOpinionMethods = (
       ...buildOutboxWrites(mails, now).map((write) => toTransactItem(workTable, write)),
     ];
     try {
-      await retryTransaction(() => client.transact({ TransactItems }));
+      await client.transact({ TransactItems });
       return "kept";
     } catch (error) {
       const [opinionReason, boxReason] = getCancellationReasons(error);

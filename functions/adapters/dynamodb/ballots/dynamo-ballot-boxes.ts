@@ -11,11 +11,7 @@ import {
   queryBoxItems,
   boxKeyPrefixes,
 } from "./ballot-table.ts";
-import {
-  isRetryableCancellation,
-  retryTransaction,
-  getCancellationReasons,
-} from "./ballot-transaction.ts";
+import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { ItemKey } from "../keys.ts";
 import { toTransactItem } from "../table-writes.ts";
@@ -144,7 +140,7 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
 
     cast: async (ballot, ...castArgs): Promise<CastOutcome> => {
       try {
-        await retryTransaction(() => writeBallot(ballot, ...castArgs));
+        await writeBallot(ballot, ...castArgs);
       } catch (error) {
         const [marker, , box, mandate, succession] = getCancellationReasons(error);
         const isRetry = marker === "ConditionalCheckFailed" && (await isAlreadyStored(ballot));

@@ -14,11 +14,7 @@ import {
   queryBoxItems,
   boxKeyPrefixes,
 } from "./ballot-table.ts";
-import {
-  isRetryableCancellation,
-  retryTransaction,
-  getCancellationReasons,
-} from "./ballot-transaction.ts";
+import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
 
 type Write = NonNullable<TransactWriteCommandInput["TransactItems"]>[number];
 type BoxRef = Pick<BallotBox, "sessionId" | "round">;
@@ -41,7 +37,7 @@ export const dynamoSeating = (ballotTable: BallotTable, workTable: string): Seat
   const runSteps = async (steps: readonly TransactionStep[]): Promise<SeatingOutcome> => {
     const TransactItems = steps.map(({ write }) => write);
     try {
-      await retryTransaction(() => client.transact({ TransactItems }));
+      await client.transact({ TransactItems });
       return "done";
     } catch (error) {
       const failureOutcome =

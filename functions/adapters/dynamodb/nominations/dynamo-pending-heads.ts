@@ -2,7 +2,7 @@ import { ChainHead } from "../../../../schemas/audit/checkpoint.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { PendingHeadStore } from "../../../ports/audit.ts";
-import { getCancellationReasons } from "../ballots/ballot-transaction.ts";
+import { getCancellationReasons } from "../write-conflicts.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";

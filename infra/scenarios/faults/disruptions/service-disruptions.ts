@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import * as z from "zod";
 import { ServiceError } from "../../../local/aws-call.ts";
 import type { Host } from "../../../local/host/host.ts";
 import { faultableServices, pause, type Fault, type FaultableService } from "../fault-proxies.ts";
@@ -107,6 +108,47 @@ const clockMoved: DisruptionKind = {
   },
 };
 
+const Write = z.union([
+  z.object({ TransactItems: z.array(z.unknown()) }),
+  z.object({ Item: z.object({}) }),
+  z.object({ UpdateExpression: z.string() }),
+]);
+
+/** Every other write meets a transaction. The embedded database is serial, so it has no conflicts. */
+const writesConflict: DisruptionKind = {
+  service: "dynamodb",
+  what: "conflicts",
+  timing: "during",
+  duration: () => 3,
+  play: async ({ disrupted, seconds }) => {
+    const fired = watchAlarms(disrupted.host);
+    let writes = 0;
+    using active = new DisposableStack();
+    active.use(
+      disrupted.beginFault("dynamodb", (body) => {
+        const { data: write } = Write.safeParse(JSON.parse(body.toString()));
+        if (write) writes += 1;
+        if (!write || writes % 2 === 0) return { forward: body };
+        if (!("TransactItems" in write))
+          return { status: 400, error: "TransactionConflictException" };
+        const CancellationReasons = write.TransactItems.map(() => ({
+          Code: "TransactionConflict",
+        }));
+        return {
+          status: 400,
+          error: "TransactionCanceledException",
+          details: { CancellationReasons },
+        };
+      }),
+    );
+    const [status] = await Promise.all([requestCode(disrupted.host), sleep(seconds * 1_000)]);
+    ensure(status < 500, `a page answered ${status} instead of retrying`);
+    const alarms = fired("ServerErrors", "Errors", "WorkflowFailures");
+    ensure(alarms.length === 0, `a conflict was not retried, and raised ${alarms.join(", ")}`);
+    return writes > 0 ? ["no alarm, as retries absorbed it"] : [];
+  },
+};
+
 const hourMs = 3_600_000;
 
 /** Lambda fails every task until the workflows run out of retries. The sweep then restarts them. */
@@ -142,6 +184,7 @@ export const serviceDisruptions: readonly DisruptionKind[] = [
   ...retryableErrors.map(([service, error, status]) =>
     serviceDisruption(service, error, () => ({ status, error })),
   ),
+  writesConflict,
   clockMoved,
   lambdaTimesOut,
 ];

@@ -15,14 +15,19 @@ const keyOf = (PK: string) => ({ PK, SK: "THING" });
 let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
 let table: WorkTable;
 let operations: string[] = [];
+let conflicts = 0;
 let afterWrite: (() => Promise<unknown>) | undefined;
 
 /**
  * Records each operation. When `afterWrite` is set, lets the write succeed and then returns a 500,
- * simulating a lost response.
+ * simulating a lost response. The next `conflicts` requests meet a transaction.
  */
 const loseResponse: DatabaseInterceptor = (send) => async (operation, input) => {
   operations.push(operation);
+  if (conflicts > 0) {
+    conflicts -= 1;
+    return { status: 400, body: { __type: "x#TransactionConflictException", message: "ongoing" } };
+  }
   const response = await send(operation, input);
   const hook = afterWrite;
   if (!hook) return response;
@@ -39,6 +44,14 @@ afterAll(() => stores.close());
 
 const noop = () => Promise.resolve();
 const getItem = (name: string) => table.get(TestItem, keyOf(name));
+
+it("repeats a single write that meets a transaction", async () => {
+  conflicts = 2;
+  await table.write([{ put: { ...keyOf("busy"), says: "put", version: 1 }, when: "absent" }]);
+  conflicts = 2;
+  await table.write([{ at: keyOf("busy"), set: { says: "set" }, when: { version: 1 } }]);
+  expect([conflicts, await getItem("busy")]).toEqual([0, { says: "set", version: 1 }]);
+});
 
 describe("the concurrent transactions of one request", () => {
   const create = (name: string, total: string) =>

@@ -6,15 +6,18 @@ const maxAttempts = 16;
 const maxBackoffMs = 1000;
 
 /**
- * Runs a DynamoDB transaction, retrying with jittered exponential backoff on transaction conflicts
- * and throttling.
+ * Repeats a write that met a transaction on one of its items, with jittered exponential backoff.
+ * Such a write changed nothing, and the SDK does not retry it.
  */
-export const retryTransaction = async <Result>(write: () => Promise<Result>): Promise<Result> => {
+export const retryConflicts = async <Result>(write: () => Promise<Result>): Promise<Result> => {
   for (let attempt = 1; ; attempt += 1) {
     try {
       return await write();
     } catch (error) {
-      if (attempt === maxAttempts || !isRetryableCancellation(error)) throw error;
+      const isConflict =
+        isRetryableCancellation(error) ||
+        (error instanceof Error && error.name === "TransactionConflictException");
+      if (attempt === maxAttempts || !isConflict) throw error;
       await sleep(randomInt(1, Math.min(maxBackoffMs, 25 * 2 ** attempt)));
     }
   }
