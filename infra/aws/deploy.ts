@@ -97,7 +97,11 @@ async function runCdk(
     ...extraContext,
   }).flatMap(([name, value]) => (value === undefined ? [] : ["-c", `${name}=${value}`]));
   const args = [command, stack, "--exclusively", "--app", appCommand, ...options, ...pairs];
+  const needsApproval = command === "deploy" && context.get("approve") !== "yes";
+  if (command === "deploy" && !needsApproval) args.push("--require-approval", "never");
   if ((await runChild("cdk", args)) === 0) return;
+  if (needsApproval && !process.stdout.isTTY)
+    printLines("Without a terminal, changes to permissions need -c approve=yes.");
   exitWithError(
     `Cannot deploy: ${command === "synth" ? "synthesising" : "deploying"} ${stack} failed; see above, then run this again.`,
   );

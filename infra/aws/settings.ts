@@ -77,9 +77,10 @@ const variables: Readonly<Record<Name, string>> = {
   deploymentId: "SUY_TON_DEPLOYMENT_ID",
 };
 
-/** What `-c` accepts in the deploy command: the settings and two confirmations. */
+/** What `-c` accepts in the deploy command: the settings and three confirmations. */
 export const deployOptionNames: readonly string[] = [
   ...Object.keys(variables),
+  "approve",
   "changeHostName",
   "twoSteps",
 ];

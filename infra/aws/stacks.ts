@@ -69,7 +69,7 @@ class SuyTonStack extends Stack {
     const sender = parseSender(this, settings);
 
     const website = new Website(this, "Website");
-    const publicUrl = configuredUrl(settings) ?? website.api.apiEndpoint;
+    const publicUrl = configuredUrl(settings) ?? website.endpoint;
     const { hostName, certificateArn, restoredTable } = settings;
     // Only a failed first deployment may delete what it created. An update may have used it already.
     const removalPolicy = isProtected
@@ -129,7 +129,7 @@ class SuyTonStack extends Stack {
     });
 
     this.#say("PublicUrl", publicUrl, "Where people reach the pages");
-    this.#say("ApiEndpoint", website.api.apiEndpoint, "The API's own address");
+    this.#say("ApiEndpoint", website.endpoint, "The API's own address");
     this.#say("WorkTable", tables.work.tableName, "The work table in use");
     if (restoredTable !== undefined)
       this.#say("RestoredTable", restoredTable, "Give it to every later deployment");

@@ -136,6 +136,7 @@ Variables:
     details: `Checks the account first and lists all that is missing. Writes templates to cdk.out.
 A change of the host name ends every passkey, and needs -c changeHostName=yes.
 An upgrade that takes two deployments, with the site offline between them, needs -c twoSteps=yes.
+Without a terminal, changes to permissions need -c approve=yes.
 Ends by requesting a page of each function, and fails if one answers with a server error.
 
 Settings, as -c name=value or as variables:

@@ -32,7 +32,7 @@ beforeEach(async () => {
   aws = aReadyAccount();
   folder = mkdtempSync(join(tmpdir(), "suy-ton-deploy-"));
   // A fake `cdk` command that records its deployments, since the real one needs an account.
-  const cdk = `#!/bin/sh\n[ "$1" = synth ] && exec cp -r synthesised/. cdk.out\necho "$2 $(echo "$@" | grep -oE 'first=yes|preparation=[a-z]+|previousFormat=.' | xargs)" >> ${folder}/asked\n`;
+  const cdk = `#!/bin/sh\n[ "$1" = synth ] && exec cp -r synthesised/. cdk.out\necho "$2 $(echo "$@" | grep -oE 'first=yes|preparation=[a-z]+|previousFormat=.|approval never' | xargs)" >> ${folder}/asked\n`;
   writeFileSync(join(folder, "cdk"), cdk);
   chmodSync(join(folder, "cdk"), 0o755);
   writeFileSync(join(folder, "asked"), "");
@@ -90,6 +90,12 @@ const expectRefusal = async (args: readonly string[]) => {
 };
 
 describe("a deployment", () => {
+  it("tells the CDK not to ask, with approve=yes", async () => {
+    haveDeployed();
+    const { status, made } = await deploy(withSettings("approve=yes"));
+    expect([status, made]).toEqual([0, ["suy-ton-mail approval never", "suy-ton approval never"]]);
+  });
+
   it("reports every missing prerequisite with its fix and deploys nothing", async () => {
     aws = {
       ...aReadyAccount(),

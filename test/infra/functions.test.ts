@@ -57,6 +57,13 @@ describe("a function", () => {
     expect(lambda(name)["ReservedConcurrentExecutions"]).toBeUndefined();
   });
 
+  it("ends a page early enough for the API to pass its error page on", () => {
+    const late = specs.filter(
+      ([name, { routes }]) => routes && Number(lambda(name)["Timeout"]) > 28,
+    );
+    expect(late.map(([name]) => name)).toEqual([]);
+  });
+
   it("is listed in the manifest", () => {
     const others = ofType("AWS::Lambda::Function")
       .map(({ id }) => id)

@@ -1,9 +1,12 @@
 // @module-tag full
-import { Validations, type App, type Stack } from "aws-cdk-lib";
+import { App, CloudFormationValidatePlugin, Validations, type Stack } from "aws-cdk-lib";
 import { Bucket } from "aws-cdk-lib/aws-s3";
 import { AwsSolutionsChecks } from "cdk-nag";
 import type { IConstruct } from "constructs";
-import { describe, expect, it } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { synthesiseStacks } from "./synthesise-stacks.ts";
 
 const runNagChecks = (change?: (product: Stack) => void) => {
@@ -38,5 +41,55 @@ describe("the cdk-nag AWS Solutions checks", () => {
     const { success, rules } = runNagChecks((product) => new Bucket(product, "Careless"));
     expect(success).toBe(false);
     expect(rules.join(" ")).toContain("AwsSolutions-S1");
+  });
+});
+
+describe("the templates", () => {
+  const validator = new CloudFormationValidatePlugin();
+  const listErrors = (files: Readonly<Record<string, string>>) => {
+    const folder = mkdtempSync(join(tmpdir(), "suy-ton-validate-"));
+    onTestFinished(() => {
+      rmSync(folder, { recursive: true });
+    });
+    const stackTemplates = Object.entries(files).map(([name, text]) => {
+      writeFileSync(join(folder, name), text);
+      return { stackConstructPath: name, templatePath: join(folder, name) };
+    });
+    const templatePaths = stackTemplates.map(({ templatePath }) => templatePath);
+    return validator
+      .validate({ stackTemplates, templatePaths, appConstruct: new App() })
+      .violations.filter(({ severity }) => severity === "error")
+      .map(({ description }) => description);
+  };
+
+  it("pass @aws/cloudformation-validate, also with the optional settings", () => {
+    const settings = {
+      adminEmail: "quan-tri@suyton.example",
+      hostName: "khen.suyton.example",
+      certificateArn: "arn:aws:acm:ap-southeast-1:123456789012:certificate/1",
+      restoredTable: "restored",
+    };
+    for (const { files } of [synthesiseStacks(), synthesiseStacks({ settings })]) {
+      expect(Object.keys(files)).toHaveLength(3);
+      expect(listErrors(files)).toEqual([]);
+    }
+  });
+
+  it("would fail it with a misspelt property", () => {
+    const [name, text] = Object.entries(synthesiseStacks().files).find(([one]) =>
+      one.includes(".nested."),
+    )!;
+    expect(listErrors({ [name]: text.replace('"RouteKey"', '"Routekey"') }).join()).toContain(
+      "Routekey",
+    );
+  });
+
+  it("spare API Gateway's management calls", () => {
+    const { files, resources } = synthesiseStacks();
+    const routes = resources.filter(({ type }) => type === "AWS::ApiGatewayV2::Route");
+    const awaited = routes.flatMap(({ dependsOn }) => dependsOn);
+    expect(routes.filter(({ dependsOn }) => dependsOn.length === 0)).toHaveLength(4);
+    expect(awaited).toHaveLength(routes.length - 4);
+    expect(Object.values(files).join()).not.toMatch(/"ApiEndpoint"\s*\]/u);
   });
 });

@@ -120,7 +120,9 @@ describe("every bucket", () => {
     expect(CorsConfiguration.CorsRules).toHaveLength(1);
     const [rule] = CorsConfiguration.CorsRules;
     expect(rule?.AllowedMethods).toEqual(["POST"]);
-    expect(rule?.AllowedOrigins.map(formatTemplateValue)).toEqual(["<WebsiteApi>"]);
+    expect(rule?.AllowedOrigins.map(formatTemplateValue)).toEqual([
+      "https://<WebsiteApi>.execute-api.<AWS::Region>.<AWS::URLSuffix>",
+    ]);
     expect(Object.keys(resourceById("BucketsDecisions").properties)).not.toContain(
       "CorsConfiguration",
     );

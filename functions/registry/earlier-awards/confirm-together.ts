@@ -14,7 +14,7 @@ type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "registry" | "submissi
 
 /** The seat log takes one change at a time for all provinces, so a request confirms only so many. */
 const maxConfirmedAtOnce = 50;
-/** Each confirmation reads its unit's whole history, and a request has 30 seconds. */
+/** Each confirmation reads its unit's whole history, and a request has 28 seconds. */
 const budgetSeconds = 10;
 
 /** Loads the granted outcomes of the answer that an entry was recorded with. */

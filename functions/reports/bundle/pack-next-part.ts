@@ -28,7 +28,7 @@ export const bundleProviders = [
 
 /** One upload has at most this size, so every file fits a part. */
 const maxPartBytes = maxDossierFileBytes;
-/** Files are read one after another, and a request has 30 seconds. */
+/** Files are read one after another, and a request has 28 seconds. */
 const maxPartFiles = 150;
 
 /**

@@ -1,7 +1,8 @@
-import { NestedStack } from "aws-cdk-lib";
+import { NestedStack, Stack } from "aws-cdk-lib";
 import { AccessLogFormat } from "aws-cdk-lib/aws-apigateway";
 import {
   ApiMapping,
+  CfnRoute,
   DomainName,
   HttpApi,
   HttpMethod,
@@ -21,9 +22,14 @@ import { deriveGatewayRoutes } from "../../routing/gateway-routes.ts";
 import { acknowledge } from "../acknowledge.ts";
 import type { ProductFunction } from "./product-functions.ts";
 
+/** CloudFormation would create all routes at once, and API Gateway throttles its management calls. */
+const routeLanes = 4;
+
 /** The HTTP API that serves the pages. Its routes are derived from the manifest. */
 export class Website extends Construct {
   readonly api: HttpApi;
+  /** The API's own address. Each use of its `ApiEndpoint` attribute could cost a management call. */
+  readonly endpoint: string;
   /** Responses with status 429. An HTTP API has no metric for them, so the access log is filtered. */
   readonly throttledRequests: Metric;
   readonly #stage: HttpStage;
@@ -36,6 +42,8 @@ export class Website extends Construct {
       description: "Suy Ton: pages and forms",
       createDefaultStage: false,
     });
+    const { region, urlSuffix } = Stack.of(this);
+    this.endpoint = `https://${this.api.apiId}.execute-api.${region}.${urlSuffix}`;
     const accessLog = new LogGroup(this, "AccessLog", { retention: RetentionDays.ONE_YEAR });
     this.throttledRequests = accessLog
       .addMetricFilter("Throttled", {
@@ -98,6 +106,11 @@ export class Website extends Construct {
             "The function authenticates the caller by session cookie or emailed link token.",
         });
       }
+    }
+    const routes = stack.node.findAll().filter((one) => CfnRoute.isCfnRoute(one));
+    for (const [index, route] of routes.entries()) {
+      const previous = routes[index - routeLanes];
+      if (previous) route.addResourceDependency(previous);
     }
   }
 }
