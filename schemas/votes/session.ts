@@ -80,6 +80,8 @@ export const Candidate = z.object({
   awards: z.array(PastAward.pick({ award: true, year: true, revokedBy: true })).optional(),
   /** A summary of the awards that it has declared and nobody has confirmed. */
   declaredAwards: z.string().optional(),
+  /** Its nominee and authors, where no seat shows their interest. Absent before data format 6. */
+  recusedPeople: z.array(z.object({ name: z.string(), personId: Slug.optional() })).optional(),
 });
 export type Candidate = z.infer<typeof Candidate>;
 /** A candidate's past awards, as stored on a session's list. */

@@ -40,6 +40,8 @@ export const ballotMessages = defineMessages({
       `${offices} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
     checked: (score: number | undefined) => `Kiểm tra chéo: ${score ?? "chưa có"}`,
     recused: "Ông/bà không bỏ phiếu cho đối tượng này, vì cùng đơn vị hoặc cùng tỉnh.",
+    recusedByName:
+      "Ông/bà không bỏ phiếu cho hồ sơ này, vì là người được đề nghị hoặc người viết hồ sơ.",
     withdrawn: "Đã rút hồ sơ: không cần cho ý kiến, và không tính vào số được chọn.",
     review: "Xem lại phiếu",
     reviewTitle: "Xem lại trước khi bỏ phiếu",
@@ -157,6 +159,7 @@ export const ballotMessages = defineMessages({
       `${offices} consulted ${offices === 1 ? "office has" : "offices have"} raised an objection: see the dossier.`,
     checked: (score) => `Checked by another alliance: ${score ?? "not yet"}`,
     recused: "You do not vote on this nominee: same unit or province.",
+    recusedByName: "You do not vote on this dossier: you are its nominee or its author.",
     withdrawn: "Withdrawn: it needs no answer and takes no place.",
     review: "Review the ballot",
     reviewTitle: "Review before casting",

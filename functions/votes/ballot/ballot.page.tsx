@@ -230,7 +230,11 @@ const NomineeQuestion = ({ paper, histories, form, candidate, number }: NomineeP
       </div>
       {paper.recused.has(id) ? (
         <p>
-          <strong>{(paper.inBloc ? messages.bloc : messages).recused}</strong>
+          <strong>
+            {paper.recusedByName.has(id)
+              ? messages.recusedByName
+              : (paper.inBloc ? messages.bloc : messages).recused}
+          </strong>
         </p>
       ) : (
         <FormField

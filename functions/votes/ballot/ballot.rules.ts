@@ -21,6 +21,7 @@ import {
   type Fields,
   type FormState,
 } from "../../platform/forms/form.rules.ts";
+import { isRecusedByName } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
 
@@ -28,6 +29,8 @@ import { ballotMessages } from "./ballot.messages.ts";
 export type BallotPaper = {
   readonly candidates: readonly Candidate[];
   readonly recused: ReadonlySet<string>;
+  /** Those of `recused` that the voter is, or wrote the dossier of. */
+  readonly recusedByName: ReadonlySet<string>;
   readonly withdrawn: ReadonlySet<string>;
   /** Maximum number of flag nominees the voter may agree to. Undefined if there is no quota. */
   readonly places: number | undefined;
@@ -39,6 +42,9 @@ export const buildBallotPaper = (session: Session, voter: Voter, round: number):
   return {
     candidates,
     recused: new Set(voter.recusedFrom),
+    recusedByName: new Set(
+      candidates.filter((one) => isRecusedByName(voter, one)).map((one) => one.nominationId),
+    ),
     withdrawn: withdrawnIds(session, round),
     places: candidates.some(hasLimitedPlaces) ? freePlacesInRound(session, round) : undefined,
     ...(session.allianceId !== undefined && { inBloc: true }),

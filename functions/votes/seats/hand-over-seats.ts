@@ -124,7 +124,13 @@ const buildHandover = async (
     personId: next.id,
     name: next.name,
     email: next.email,
-    recusedFrom: await loadRecusals(deps, [listedVoter, ...seats], session.candidates, session),
+    recusedFrom: await loadRecusals(
+      deps,
+      { personId: next.id, name: next.name },
+      [listedVoter, ...seats],
+      session.candidates,
+      session,
+    ),
   };
 };
 

@@ -1,6 +1,6 @@
 import type { Mandate, Succession } from "../../../schemas/ballots/ballot-box.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
-import type { Candidate, Session } from "../../../schemas/votes/session.ts";
+import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
 import { StaleWrite, Unavailable } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -104,10 +104,11 @@ export function updateSeating<Outcome>(
  */
 export async function loadRecusals(
   { registry }: Pick<Deps, "registry">,
+  person: Pick<Voter, "name" | "personId">,
   seats: readonly Pick<Seat, "organisationId">[],
   nominees: readonly Candidate[],
   session: Pick<Session, "allianceId">,
 ): Promise<string[]> {
   const ids = new Set(seats.map(({ organisationId }) => organisationId));
-  return findRecusals(await registry.findOrganisations([...ids]), nominees, session);
+  return findRecusals(person, await registry.findOrganisations([...ids]), nominees, session);
 }

@@ -5,6 +5,7 @@ import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { renderMailBody, type MailBlock } from "../../platform/mails/mail-body.ts";
 import { sessionRule } from "./applicable-rule.rules.ts";
 import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
+import { isRecusedByName } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
@@ -14,6 +15,8 @@ const messages = {
   body: "Đơn vị bình xét",
   deadline: "Hạn bỏ phiếu",
   recused: (names: string) => `Ông/bà không bỏ phiếu cho: ${names}, vì cùng đơn vị hoặc cùng tỉnh.`,
+  recusedByName: (names: string) =>
+    `Ông/bà không bỏ phiếu cho: ${names}, vì là người được đề nghị hoặc người viết hồ sơ.`,
   recusedInBloc: (names: string) => `Ông/bà không bỏ phiếu cho đơn vị của mình: ${names}.`,
   vote: "Mở phiếu bầu",
   handedOver:
@@ -92,15 +95,19 @@ export const deadlineRow = ({ closesAt }: Pick<Session, "closesAt">) => ({
  */
 export const recusalBlocks = (
   session: Session,
-  { recusedFrom }: Pick<Voter, "recusedFrom">,
+  voter: Pick<Voter, "name" | "personId" | "recusedFrom">,
   formatSentence: (names: string) => string = session.allianceId === undefined
     ? messages.recused
     : messages.recusedInBloc,
 ): MailBlock[] => {
-  const names = roundCandidates(session, session.round)
-    .filter(({ nominationId }) => recusedFrom.includes(nominationId))
-    .map(({ name }) => name);
-  return names.length === 0 ? [] : [paragraph(formatSentence(names.join("; ")))];
+  const recused = roundCandidates(session, session.round).filter(({ nominationId }) =>
+    voter.recusedFrom.includes(nominationId),
+  );
+  return [
+    ...Map.groupBy(recused, (candidate) =>
+      isRecusedByName(voter, candidate) ? messages.recusedByName : formatSentence,
+    ),
+  ].map(([format, group]) => paragraph(format(group.map(({ name }) => name).join("; "))));
 };
 
 export const voteButton = (url: string): MailBlock => ({

@@ -162,7 +162,12 @@ const mayBreakTie = async (
   const organisations = await registry.findOrganisations([
     ...new Set(seats.map(({ organisationId }) => organisationId)),
   ]);
-  const recused = findRecusals(organisations, session.candidates, session);
+  const recused = findRecusals(
+    { personId: person.id, name: person.name },
+    organisations,
+    session.candidates,
+    session,
+  );
   return tied.every(({ nominationId }) => !recused.includes(nominationId));
 };
 

@@ -1,6 +1,7 @@
 import { nationalAllianceId } from "../../catalogue/national-alliance.ts";
 import type { Organisation } from "../../registry/registry.ts";
 import type { Candidate, Session, Voter } from "../../votes/session.ts";
+import { mayBeSameSpelling, stripTitles } from "../../values/normalise-text.ts";
 
 /** The fields of a voter that belong to the person rather than the seat. */
 export type VoterIdentity = Pick<Voter, "personId" | "name" | "email" | "recusedFrom">;
@@ -31,26 +32,38 @@ export const withCurrentHolders = (session: Session): Session => ({
   }),
 });
 
+type Named = Pick<Voter, "name" | "personId">;
+
+/** Whether a person is a candidate or wrote its dossier. A name also finds their other accounts. */
+export const isRecusedByName = (
+  { personId, name }: Named,
+  { recusedPeople = [] }: Pick<Candidate, "recusedPeople">,
+): boolean =>
+  recusedPeople.some(
+    (other) =>
+      other.personId === personId || mayBeSameSpelling(stripTitles(other.name), stripTitles(name)),
+  );
+
 /**
- * Returns the ids of the nominees on which a person may not vote: those from one of the person's
- * organisations or their provinces. The national alliance's own province does not count.
- * Nor does any province in a bloc, whose members all share one.
+ * Returns the ids of the nominees on which a person may not vote: those that recuse the person by
+ * name, and those from one of the person's organisations or their provinces. The national alliance
+ * counts as neither, since the whole council belongs to it. Nor does any province in a bloc, whose
+ * members all share one.
  */
 export const findRecusals = (
+  person: Named,
   ownOrganisations: readonly Pick<Organisation, "id" | "province">[],
-  nominees: readonly Pick<Candidate, "nominationId" | "organisationId" | "province">[],
+  nominees: readonly Candidate[],
   { allianceId }: Pick<Session, "allianceId"> = {},
 ): string[] => {
-  const organisations = new Set(ownOrganisations.map(({ id }) => id));
-  const provinces = new Set(
-    ownOrganisations
-      .filter(({ id }) => allianceId === undefined && id !== nationalAllianceId)
-      .map(({ province }) => province),
-  );
+  const own = ownOrganisations.filter(({ id }) => id !== nationalAllianceId);
+  const belongsTo = ({ organisationId, province }: Candidate) =>
+    organisationId !== nationalAllianceId &&
+    own.some(
+      (unit) =>
+        unit.id === organisationId || (allianceId === undefined && unit.province === province),
+    );
   return nominees
-    .filter(
-      ({ organisationId, province }) =>
-        organisations.has(organisationId) || provinces.has(province),
-    )
+    .filter((nominee) => belongsTo(nominee) || isRecusedByName(person, nominee))
     .map(({ nominationId }) => nominationId);
 };

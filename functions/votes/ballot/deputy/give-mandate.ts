@@ -31,15 +31,17 @@ export async function prepareMandate(
   const seats = person
     ? await deps.registry.listSeatsByPerson(person.id, toLocalDate(deps.clock.now()))
     : [];
+  const deputyId = person?.id ?? `deputy-${deps.hasher(form.email).slice(0, 16)}`;
   const mandate: Mandate = {
     sessionId,
     round,
     id: deps.random.receipt().toLowerCase(),
     memberId: member.personId,
-    deputyId: person?.id ?? `deputy-${deps.hasher(form.email).slice(0, 16)}`,
+    deputyId,
     ...form,
     recusedFrom: await loadRecusals(
       deps,
+      { personId: deputyId, name: person?.name ?? form.name },
       [member, ...seats],
       roundCandidates(session, round),
       session,

@@ -17,6 +17,7 @@ import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingList } from "../session-nominations.ts";
 import { loadBlocVoters } from "./bloc-voters.ts";
 import { findIneligibilityReason, type IneligibilityReason } from "./eligibility.rules.ts";
+import { loadRecusedPeople } from "./recused-people.ts";
 
 /** A waiting nomination that cannot be voted on now, with the reason. */
 type IneligibleNomination = {
@@ -50,7 +51,7 @@ type EligibilityOptions = { readonly day: LocalDate; readonly selectedIds: reado
  * and rules.
  */
 export async function checkSessionEligibility(
-  deps: Pick<Deps, "registry">,
+  deps: Pick<Deps, "nominations" | "registry">,
   season: Season,
   body: SessionBody,
   { nominations, elsewhere }: WaitingList,
@@ -66,7 +67,7 @@ export async function checkSessionEligibility(
     allianceId === undefined ? deps.registry.listRegulations() : [],
   ]);
   const [candidates, members, campaign] = await Promise.all([
-    buildCandidates(deps, nominations, selectedIds),
+    buildCandidates(deps, body, nominations, selectedIds),
     loadMembersWithUnits(
       deps,
       bloc?.seats ?? selectMembers(body, offices),
@@ -77,7 +78,7 @@ export async function checkSessionEligibility(
   ]);
   const electorate = members.map(({ units, ...member }) => ({
     ...member,
-    recusedFrom: findRecusals(units, candidates, season),
+    recusedFrom: findRecusals(member, units, candidates, season),
   }));
   const votingBody = {
     allianceId,
@@ -122,14 +123,18 @@ export async function checkSessionEligibility(
 
 /** Converts nominations to session candidates, pinned to their current dossier version. */
 async function buildCandidates(
-  { registry }: Pick<Deps, "registry">,
+  deps: Pick<Deps, "nominations" | "registry">,
+  body: SessionBody,
   nominations: readonly ListedNomination[],
   ticked: readonly string[],
 ): Promise<Candidate[]> {
   const ids = nominations
     .filter(({ id }) => ticked.includes(id))
     .map(({ nominee }) => nominee.organisationId);
-  const organisations = await registry.findOrganisations([...new Set(ids)]);
+  const [organisations, recusedPeople] = await Promise.all([
+    deps.registry.findOrganisations([...new Set(ids)]),
+    loadRecusedPeople(deps, body.kind === "council" ? nominations : []),
+  ]);
   const organisationName = (id: string) => organisations.find((item) => item.id === id)?.name ?? id;
   return nominations.flatMap(({ id, nominee, award, province, visit, ...nomination }) =>
     nomination.dossierHash === undefined || nomination.dossierVersion === 0
@@ -151,6 +156,7 @@ async function buildCandidates(
             ...(nomination.against !== undefined && { against: nomination.against }),
             ...(nomination.merit !== undefined && { merit: nomination.merit }),
             ...(nomination.clusterVotes && { clusterVotes: nomination.clusterVotes }),
+            ...(recusedPeople.has(id) && { recusedPeople: recusedPeople.get(id) }),
             ...scoreFields(nomination),
             ...workforceField(nomination, award),
           },

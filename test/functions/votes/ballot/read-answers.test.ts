@@ -15,6 +15,7 @@ const fields: [string, string][] = choices.flatMap((choice, index): [string, str
 const ballotFor = (numbers: readonly number[]): BallotPaper => ({
   candidates: numbers.map((number) => aCandidate(number, { award: "MERIT_CHAIR" })),
   recused: new Set(),
+  recusedByName: new Set(),
   withdrawn: new Set(),
   places: undefined,
 });
