@@ -9,8 +9,8 @@ export const seatRules = {
   /** The time allowed for answering a cooperative's join request before the desk is also asked. */
   workingDaysToConfirm: 3,
   /**
-   * For this many days after an appointment, the appointee and the person who appointed them cannot
-   * approve each other's proposals.
+   * For this many days after an appointment or a change of address, the person and whoever made it
+   * are not independent of each other.
    */
   coolingOffDays: 30,
 } as const;

@@ -14,7 +14,7 @@ import {
   PositiveInt,
   NonEmptyString,
 } from "../primitives.ts";
-import { Seat } from "../registry/registry.ts";
+import { Seat, Account } from "../registry/registry.ts";
 import { ScoreSheet } from "./scores.ts";
 import { AchievementReportInput } from "./achievement-report.ts";
 import { AssistedWriting } from "./assisted-writing.ts";
@@ -188,7 +188,9 @@ export const Nomination = z.object({
   grantorAnswer: GrantorAnswer.optional(),
   clusterVotes: ClusterVotes.optional(),
   /** The meeting record that lists it, while that awaits a reviewer who is not among its authors. */
-  blocMeeting: z.object({ id: Id, authorIds: z.array(Slug) }).optional(),
+  blocMeeting: z
+    .object({ id: Id, authorIds: z.array(Slug), authors: z.array(Account).optional() })
+    .optional(),
   /** Set once its bloc has chosen it. `meetingId` is set if the bloc decided in a meeting. */
   blocResult: z
     .object({ rank: PositiveInt, award: AwardCodeSchema, meetingId: Id.optional() })

@@ -67,6 +67,13 @@ export const UnitName = Validity.extend({
 });
 export type UnitName = z.infer<typeof UnitName>;
 
+/**
+ * Another person who may control an account, up to and including `until`. Without `until`, that
+ * person named the account as their stand-in. See `areIndependent`.
+ */
+const Tie = z.object({ personId: Slug, until: LocalDate.optional() });
+export type Tie = z.infer<typeof Tie>;
+
 /** A natural person. The email address alone identifies them at sign-in. */
 export const Person = z.object({
   id: Slug,
@@ -75,8 +82,15 @@ export const Person = z.object({
   /** Shown only to those who may remind this person. Empty once it has been removed. */
   phone: z.string().max(30).optional(),
   formerly: FormerFacts.optional(),
+  ties: z.array(Tie).optional(),
 });
 export type Person = z.infer<typeof Person>;
+
+/** What tells whether two people are independent of each other. */
+export const Account = Person.pick({ id: true, name: true, email: true, ties: true }).partial({
+  email: true,
+});
+export type Account = z.infer<typeof Account>;
 
 export const RoleName = z.enum([
   "officer",

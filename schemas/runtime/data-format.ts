@@ -46,6 +46,7 @@ export const migrations = [
   { name: "index-unsubmitted", to: 5, scope: "table" },
   { name: "index-emails", to: 5, scope: "table" },
   { name: "index-links", to: 6, scope: "table" },
+  { name: "tie-accounts", to: 6, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

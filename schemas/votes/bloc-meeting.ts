@@ -13,8 +13,8 @@ import {
 const ByPerson = z.object({ personId: Slug, name: NonEmptyString, at: Instant });
 
 /**
- * The result that a bloc reached in a meeting instead of by ballot. It counts once a reviewer other
- * than its sender confirms it. `confirming`: confirmed, but not yet on every nomination.
+ * The result that a bloc reached in a meeting instead of by ballot. It counts once somebody
+ * independent of its authors confirms it. `confirming`: confirmed, but not yet on every nomination.
  */
 export const BlocMeeting = z.object({
   id: Id,

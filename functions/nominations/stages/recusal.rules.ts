@@ -3,8 +3,8 @@ import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Participant } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
-import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { normalisePersonForSearch } from "../../../schemas/values/normalise-text.ts";
+import { areOnePerson } from "../../platform/pure/people/independence.ts";
 
 /** The data that shows who has a conflict of interest with a nomination. */
 export type RecusalInput = {
@@ -45,7 +45,7 @@ export const isRecused = (
   // Include the person's other accounts.
   const ids = new Set([
     person.id,
-    ...people.filter((other) => mayBeSamePerson(other, person)).map(({ id }) => id),
+    ...people.filter((other) => areOnePerson(other, person)).map(({ id }) => id),
   ]);
   const ownSeats = seats.filter(({ personId }) => ids.has(personId));
   return (

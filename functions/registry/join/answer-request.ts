@@ -6,7 +6,6 @@ import type { PageRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -21,6 +20,7 @@ import {
   type UnitDetails,
 } from "./admit.rules.ts";
 import { JoinRequestPage, JoinRequestOutcomePage, type JoinRequestView } from "./admit.page.tsx";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
 
 type AnswerJoinRequestDeps = Pick<
   Deps,
@@ -48,7 +48,11 @@ export async function answerJoinRequest(
     throw new NotFound("Join request or its applicant was not found");
   const view: JoinRequestView = { unit, joining: unit.joining, applicant };
   const redirect = seeOther(pageContext.path);
-  if (unit.joining.answer || !manager || mayBeSamePerson(applicant, manager.person)) {
+  if (
+    unit.joining.answer ||
+    !manager ||
+    !areIndependent(applicant, manager.person, unit.joining.at)
+  ) {
     return method === "POST" ? redirect : htmlReply(pageContext, JoinRequestOutcomePage, view);
   }
   const { language } = pageContext;

@@ -4,7 +4,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { deadlineFacts } from "../../../schemas/rules/deadline.rules.ts";
 import { administratorSeat, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
-import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
 
 /** The province confirms a cooperative that asks to join. If it refuses, the officer may ask again. */
 export function joinWork(
@@ -26,7 +26,7 @@ export function joinWork(
       responsible: [{ role: "reviewer", organisationId: allianceId }],
       takesOver: [{ seat: deskSeat }, { seat: administratorSeat }],
       mayAct: ({ person }) =>
-        person.id !== personId && !(requester && mayBeSamePerson(person, requester)),
+        person.id !== personId && (!requester || areIndependent(person, requester, since)),
       deadline: deadlineFacts({ party: "province", since, due }, now),
       href: routes.registryRequest(id),
       listHref: routes.registryOrganisations(),

@@ -7,6 +7,7 @@ import { forwardPendingWork } from "./forward-pending-work.ts";
 import { recordCorrectedMails } from "./people.mails.ts";
 import type { DailyDigestDeps } from "../../work/digest/send-digest.ts";
 import { resendMovedLinks } from "./resend-moved-links.ts";
+import { tiesOfCorrection, withTies } from "../../../schemas/rules/registry/ties.rules.ts";
 
 /**
  * A change to a person's name or email address, from `was` to `now`. `occasion` is its idempotency
@@ -25,7 +26,7 @@ export type PersonCorrection = {
  * new address.
  */
 export function saveCorrection(
-  { registry }: Pick<Deps, "registry">,
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
   correction: PersonCorrection,
   audit: Pick<SeatChangeContext, "actor" | "precondition" | "proposal">,
 ): Promise<void> {
@@ -40,7 +41,22 @@ export function saveCorrection(
     ...(audit.proposal && { proposal: audit.proposal.id }),
   };
   const mails = recordCorrectedMails(correction);
-  return registry.saveEdit({ people: [now] }, { kind: "corrected", facts, mails, ...audit });
+  const { actor, proposal } = audit;
+  const ties =
+    actor.kind === "person"
+      ? tiesOfCorrection({
+          personId: now.id,
+          was,
+          now,
+          by: proposal?.by.personId ?? actor.personId,
+          approvedBy: proposal && actor.personId,
+          day: toLocalDate(clock.now()),
+        })
+      : [];
+  return registry.saveEdit(
+    { people: [withTies(now, ties)] },
+    { kind: "corrected", facts, mails, ...audit },
+  );
 }
 
 /**

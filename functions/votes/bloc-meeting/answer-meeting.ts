@@ -21,7 +21,7 @@ import { BlocMeetingPage, type MeetingPageProps } from "./bloc-meeting.page.tsx"
 import { isMeetingCurrent, mayConfirmMeeting, meetingAnswerForms } from "./bloc-meeting.rules.ts";
 import {
   type BlocInSeason,
-  hasOtherReviewer,
+  hasConfirmer,
   loadBlocInSeason,
   loadMeetingChoices,
 } from "./meeting-context.ts";
@@ -42,6 +42,7 @@ type Context = BlocInSeason & {
   readonly request: SignedInRequest;
   readonly meeting: BlocMeeting;
   readonly files: readonly DossierFile[];
+  readonly mayConfirm: boolean;
 };
 
 /**
@@ -67,16 +68,23 @@ export function answerMeeting(
       return seeOther(await deps.files.createViewUrl(file));
     }
     if (method === "GET") return show(deps, context);
-    if (!findOrganiserSeat(viewer, bloc))
+    if (!findOrganiserSeat(viewer, bloc) && !isSecondPersonsTurn(context))
       throw new Forbidden(`The viewer may not change meeting ${meeting.id}`);
-    const result = form.has("remove") ? await removeFile(deps, context) : await act(deps, context);
+    const result =
+      form.has("remove") && findOrganiserSeat(viewer, bloc)
+        ? await removeFile(deps, context)
+        : await act(deps, context);
     if (!("entries" in result)) return result;
     await applyMeeting(deps, result, context);
     return seeOther(routes.meeting(meeting.id));
   });
 }
 
-/** Members see the record once it is confirmed. */
+/** The desk may confirm or return a record that was sent, but cannot edit a draft. */
+const isSecondPersonsTurn = ({ mayConfirm, meeting, request }: Context): boolean =>
+  mayConfirm && (meeting.state !== "draft" || request.form.get("act") === "return");
+
+/** The desk sees the record once it was sent, and members once it is confirmed. */
 async function loadContext(
   deps: MeetingDeps,
   request: SignedInRequest<{ id: string }>,
@@ -88,10 +96,14 @@ async function loadContext(
   const meeting = id === undefined ? undefined : await deps.sessions.findMeeting(id);
   if (!meeting) throw new NotFound("The requested meeting was not found");
   const { season, bloc } = await loadBlocInSeason(deps, meeting.seasonId, meeting.clusterId);
-  const isReader = belongsToCluster(viewer, bloc) || findDeskSeat(viewer) !== undefined;
-  if (!findOrganiserSeat(viewer, bloc) && !(meeting.confirmed && isReader))
+  const isReader = findDeskSeat(viewer)
+    ? meeting.sent
+    : belongsToCluster(viewer, bloc) && meeting.confirmed;
+  if (!findOrganiserSeat(viewer, bloc) && !isReader)
     throw new NotFound(`Meeting ${meeting.id} is not visible to the viewer`);
-  return { request, meeting, season, bloc, files };
+  const authors = await deps.registry.findPeople(meeting.authorIds);
+  const mayConfirm = mayConfirmMeeting(viewer, bloc, authors, meeting.sent?.at ?? deps.clock.now());
+  return { request, meeting, season, bloc, files, mayConfirm };
 }
 
 async function removeFile(
@@ -108,12 +120,12 @@ async function removeFile(
 async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | Reply> {
   const {
     meeting,
-    bloc,
+    mayConfirm,
     request: { form, viewer, pageContext },
   } = context;
   const action = (["send", "return", "confirm"] as const).find((name) => name === form.get("act"));
   if (!action) throw new InvalidInput("The form field act must be send, return or confirm");
-  if (action === "confirm" && !mayConfirmMeeting(viewer, bloc, meeting))
+  if (action === "confirm" && !mayConfirm)
     throw new Forbidden(`The viewer may not confirm meeting ${meeting.id}`);
   const isDone = {
     send: meeting.state !== "draft",
@@ -159,7 +171,7 @@ async function send(
   const refuse = (obstacle: MeetingObstacle) => show(deps, context, { obstacle }, 422);
   const authorIds = [...new Set([...meeting.authorIds, sent.personId])];
   if (currentFiles(files).length === 0) return refuse("minutes");
-  if (!(await hasOtherReviewer(deps, bloc, authorIds))) return refuse("alone");
+  if (!(await hasConfirmer(deps, bloc, authorIds))) return refuse("alone");
   const choices = await loadMeetingChoices(deps, context);
   if (!isMeetingCurrent(meeting, choices)) {
     // A second click has found its own nominees taken.
@@ -182,14 +194,14 @@ async function show(
   const { pageContext, viewer, query } = request;
   const { meeting, bloc, files } = context;
   const returnTo = `${deps.publicUrl}${routes.meeting(meeting.id)}?${uploadReturnQuery("minutes", files)}`;
+  const isOrganiser = findOrganiserSeat(viewer, bloc) !== undefined;
   const props = {
     ...context,
     ...problems,
-    isOrganiser: findOrganiserSeat(viewer, bloc) !== undefined,
-    mayConfirm: mayConfirmMeeting(viewer, bloc, meeting),
+    isOrganiser,
     uploadStatus: getUploadStatus(query, files),
     uploadForm:
-      meeting.state === "draft"
+      isOrganiser && meeting.state === "draft"
         ? await deps.files.createUploadForm(meeting.id, "minutes", returnTo)
         : undefined,
   };

@@ -1,4 +1,4 @@
-import type { Cluster } from "../../../schemas/registry/registry.ts";
+import type { Cluster, Person, Seat } from "../../../schemas/registry/registry.ts";
 import {
   leaderSeat,
   memberSeat,
@@ -16,6 +16,7 @@ import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { buildMeetingResultMail, buildMeetingReturnedMail } from "./bloc-meeting.mails.ts";
 import { describeEntry } from "./bloc-meeting.rules.ts";
 import type { BlocInSeason } from "./meeting-context.ts";
+import { findSecondPersons } from "../session/second-persons.ts";
 
 type ApplyDeps = Pick<
   Deps,
@@ -24,8 +25,8 @@ type ApplyDeps = Pick<
 type Entry = BlocMeeting["entries"][number];
 
 /**
- * Brings a meeting's nominations in line with its state, and sends its emails. They wait for the
- * reviewer while it is sent, for the leader while it is a draft, and get its result once it is
+ * Brings a meeting's nominations in line with its state, and sends its emails. They wait for a
+ * second person while it is sent, for the leader while it is a draft, and get its result once it is
  * confirmed. Idempotent.
  */
 export async function applyMeeting(
@@ -35,28 +36,31 @@ export async function applyMeeting(
 ): Promise<void> {
   const { state, entries, returned, authorIds } = meeting;
   if (state === "confirmed") return;
+  const authors = await deps.registry.findPeople(authorIds);
+  const overseer = overseerSeat(bloc);
+  const holder =
+    state === "waiting"
+      ? ((await findSecondPersons(deps, overseer, authors, meeting.sent?.at))?.seat ?? overseer)
+      : leaderSeat(bloc);
   await mapInBatches(entries, (entry) =>
     state === "confirming"
       ? recordResult(deps, meeting, bloc, entry)
-      : moveNomination(deps, meeting, bloc, entry),
+      : moveNomination(deps, meeting, { bloc, holder, authors }, entry),
   );
   const facts = { meeting, bloc, publicUrl: deps.publicUrl };
   if (state === "draft" && returned) {
-    const authors = await deps.registry.findPeople(
-      authorIds.filter((id) => id !== returned.personId),
-    );
-    await deps.mailer.send(...authors.map((to) => buildMeetingReturnedMail(facts, returned, to)));
+    const others = authors.filter(({ id }) => id !== returned.personId);
+    await deps.mailer.send(...others.map((to) => buildMeetingReturnedMail(facts, returned, to)));
   }
   if (state !== "confirming") return;
   const today = toLocalDate(deps.clock.now());
-  const [authors, ...officers] = await Promise.all([
-    deps.registry.findPeople(authorIds),
-    ...bloc.members.map(async (id) =>
+  const officers = await Promise.all(
+    bloc.members.map(async (id) =>
       (await deps.registry.listSeatHolders(memberSeat(bloc, id), today)).map(
         ({ person }) => person,
       ),
     ),
-  ]);
+  );
   const people = new Map([...authors, ...officers.flat()].map((person) => [person.id, person]));
   await mapInBatches(
     [...people.values()],
@@ -66,10 +70,12 @@ export async function applyMeeting(
   await deps.sessions.saveMeeting({ ...meeting, state: "confirmed" });
 }
 
+type Move = { readonly bloc: Cluster; readonly holder: Seat; readonly authors: Person[] };
+
 const moveNomination = (
   { clock, nominations }: ApplyDeps,
   { id, state, authorIds, date }: BlocMeeting,
-  bloc: Cluster,
+  { bloc, holder, authors }: Move,
   { nominationId, visit }: Entry,
 ): Promise<void> =>
   retryOnConflict(async () => {
@@ -81,10 +87,16 @@ const moveNomination = (
     if (!before || !stage || stage.answer || (before.blocMeeting?.id === id) === isSent) return;
     const { blocMeeting: _blocMeeting, ...nomination } = before;
     const reason = `${blocVoteMessages.vi.meetingTitle(formatShortDate(date))}: ${isSent ? "chờ xác nhận" : "cần sửa"}`;
+    // Those who read the nomination do not get the addresses.
+    const accounts = authors.map((one) => ({ id: one.id, name: one.name, ties: one.ties ?? [] }));
     const { event, ...change } = applyReassignment(
-      { ...nomination, clusterId: bloc.id, ...(isSent && { blocMeeting: { id, authorIds } }) },
+      {
+        ...nomination,
+        clusterId: bloc.id,
+        ...(isSent && { blocMeeting: { id, authorIds, authors: accounts } }),
+      },
       stage,
-      isSent ? overseerSeat(bloc) : leaderSeat(bloc),
+      holder,
       { actor: { kind: "system" }, at: clock.now(), reason },
     );
     await nominations.save({ before, ...change, events: [event] });

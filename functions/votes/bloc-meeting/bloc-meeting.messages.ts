@@ -50,7 +50,7 @@ export const blocMeetingMessages = defineMessages({
     obstacles: {
       empty: "Không có hồ sơ nào đang chờ khối bình xét.",
       alone:
-        "Kết quả cần một người thẩm định khác xác nhận, mà Liên minh tỉnh không có ai khác. Xin để cán bộ của đơn vị khối trưởng ghi và gửi kết quả, rồi ông/bà xác nhận; hoặc mở phiên bỏ phiếu kín. Nếu Liên minh là khối trưởng, người ghi là cán bộ lập hồ sơ của Liên minh.",
+        "Kết quả cần một người độc lập với ông/bà xác nhận, mà Liên minh tỉnh và Liên minh Hợp tác xã Việt Nam đều chưa có ai. Xin để cán bộ của đơn vị khối trưởng ghi và gửi kết quả, rồi ông/bà xác nhận; hoặc mở phiên bỏ phiếu kín. Nếu Liên minh là khối trưởng, người ghi là cán bộ lập hồ sơ của Liên minh.",
       minutes: "Cần gửi biên bản đã ký trước.",
       outdated:
         "Danh sách hồ sơ, thành viên hoặc số suất đã thay đổi. Xin mở “Sửa kết quả” và lưu lại.",
@@ -106,7 +106,7 @@ export const blocMeetingMessages = defineMessages({
     obstacles: {
       empty: "No nominations are waiting for this bloc.",
       alone:
-        "Another reviewer must confirm the result, and the provincial alliance has no other. Have the leading unit’s officer record and send it, and then confirm it yourself; or open a secret ballot. If the alliance leads the bloc, its own officer records it.",
+        "Somebody independent of you must confirm the result, and no reviewer, desk officer or administrator is. Have the leading unit’s officer record and send it, and then confirm it yourself; or open a secret ballot. If the alliance leads the bloc, its own officer records it.",
       minutes: "Upload the signed minutes first.",
       outdated:
         "The nominations, members or places have changed. Open “Correct the result” and save it again.",

@@ -107,7 +107,9 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
         </p>
       )}
       <Minutes {...props} />
-      {props.isOrganiser && <Actions {...props} />}
+      {(props.isOrganiser || (props.mayConfirm && props.meeting.state !== "draft")) && (
+        <Actions {...props} />
+      )}
       {pageContext.viewer?.seats.some(({ role }) => role === "officer" || role === "reviewer") && (
         <p>
           <a href={blocsPath(bloc)}>{messages.back}</a>

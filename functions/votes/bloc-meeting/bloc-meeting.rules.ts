@@ -1,7 +1,7 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { defaultClusterRule } from "../../../schemas/catalogue/votes/vote-rules.ts";
-import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import type { Language, LocalDate, Instant } from "../../../schemas/primitives.ts";
+import type { Cluster, Season, Person } from "../../../schemas/registry/registry.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { field } from "../../platform/forms/field.rules.ts";
@@ -16,6 +16,8 @@ import { requiredQuorum } from "../results/thresholds.rules.ts";
 import type { BlocPlaces } from "../session/places.rules.ts";
 import { findBlocReviewerSeat } from "../session/session-body.rules.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
 
 type Entry = BlocMeeting["entries"][number];
 
@@ -150,10 +152,11 @@ export function isMeetingCurrent(
 export const mayConfirmMeeting = (
   viewer: Viewer,
   bloc: Cluster,
-  { authorIds }: Pick<BlocMeeting, "authorIds">,
+  authors: readonly Person[],
+  sentAt: Instant,
 ): boolean =>
-  findBlocReviewerSeat(viewer, bloc) !== undefined &&
-  !authorIds.includes(viewer.person.id) &&
+  (findBlocReviewerSeat(viewer, bloc) ?? findDeskSeat(viewer)) !== undefined &&
+  authors.every((author) => areIndependent(author, viewer.person, sentAt)) &&
   !viewer.seats.some(({ organisationId }) => bloc.members.includes(organisationId));
 
 /** Confirming needs the box ticked, and sending back needs a reason. */

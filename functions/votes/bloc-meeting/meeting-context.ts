@@ -5,13 +5,13 @@ import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { listHolderIds } from "../../work/list-holder-ids.ts";
 import { remainingBlocPlaces } from "../session/places.rules.ts";
 import {
   type WaitingListWithHistory,
   loadWaitingListWithHistory,
 } from "../session/session-nominations.ts";
 import type { MeetingChoices } from "./bloc-meeting.rules.ts";
+import { findSecondPersons } from "../session/second-persons.ts";
 
 export type BlocInSeason = { readonly season: Season; readonly bloc: Cluster };
 
@@ -55,12 +55,12 @@ export async function loadMeetingChoices(
   };
 }
 
-/** Whether the province has a reviewer who could confirm what these people wrote. */
-export async function hasOtherReviewer(
-  { clock, registry }: Pick<Deps, "clock" | "registry">,
+/** Whether anybody could confirm what these people wrote. */
+export async function hasConfirmer(
+  deps: Pick<Deps, "clock" | "registry">,
   bloc: Cluster,
   authorIds: readonly string[],
 ): Promise<boolean> {
-  const ids = await listHolderIds(registry, overseerSeat(bloc), toLocalDate(clock.now()));
-  return ids.some((id) => !authorIds.includes(id));
+  const authors = await deps.registry.findPeople(authorIds);
+  return (await findSecondPersons(deps, overseerSeat(bloc), authors)) !== undefined;
 }

@@ -9,7 +9,7 @@ import { type Reply, htmlReply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { findOrganiserSeat } from "../session/session-body.rules.ts";
 import { blocMeetingForm, toMeetingInput, toMeetingResult } from "./bloc-meeting.rules.ts";
-import { hasOtherReviewer, loadBlocInSeason, loadMeetingChoices } from "./meeting-context.ts";
+import { hasConfirmer, loadBlocInSeason, loadMeetingChoices } from "./meeting-context.ts";
 import { RecordMeetingPage } from "./record-meeting.page.tsx";
 
 const dependencies = [
@@ -40,7 +40,7 @@ export function recordMeeting(
     const authorIds = [viewer.person.id];
     const [draft, canBeConfirmed] = await Promise.all([
       deps.sessions.findMeeting(id),
-      hasOtherReviewer(deps, bloc, authorIds),
+      hasConfirmer(deps, bloc, authorIds),
     ]);
     if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
     const props = { season, bloc };

@@ -1,9 +1,7 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
 import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
@@ -14,6 +12,8 @@ import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { SessionMailRecipient } from "../session/session.mails.ts";
 import { buildOpinionEnteredMail, buildCheckOpinionMail } from "./opinion.mails.ts";
 import { getOpinionStatus } from "./opinion.rules.ts";
+import { findSecondPersons } from "../session/second-persons.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
 
 export type OpinionMailDeps = Pick<
   Deps,
@@ -84,7 +84,7 @@ const buildReaderMails = async (
       return [];
     case "entered": {
       const because = { enteredBy: (await loadRecipient(deps, entered.by)).name };
-      const others = await loadSecondReaders(deps, session, member);
+      const others = await loadSecondReaders(deps, session, member, entered);
       return others.map((to) =>
         buildCheckOpinionMail(session, to, opinion, { ...details, because }),
       );
@@ -111,27 +111,28 @@ const loadRecipient = async (
 };
 
 /**
- * Returns the possible second readers: those who oversee a cluster; for the council, its chair, or the
- * other members if the opinion is the chair's.
+ * Returns the second readers to ask, who are independent of the first: those who oversee a cluster;
+ * for the council its chair, or else the other members.
  */
 const loadSecondReaders = async (
-  { registry, clock }: Pick<Deps, "clock" | "registry">,
+  deps: Pick<Deps, "clock" | "registry">,
   session: Session,
   { personId: member }: Voter,
+  { by, at }: WrittenOpinion["entered"],
 ): Promise<SessionMailRecipient[]> => {
+  const firstReaders = await deps.registry.findPeople([by]);
   if (session.body === "cluster") {
-    const seat = await loadOverseerSeat({ registry }, session);
-    return (await registry.listSeatHolders(seat, toLocalDate(clock.now()))).map(toRecipient);
+    const overseer = await loadOverseerSeat(deps, session);
+    const { people = [] } = (await findSecondPersons(deps, overseer, firstReaders, at)) ?? {};
+    return people.map(({ id, name, email }) => ({ personId: id, name, email }));
   }
-  const others = withCurrentHolders(session).electorate.filter(
-    ({ personId }) => personId !== member,
+  const { electorate } = withCurrentHolders(session);
+  const independentIds = (await deps.registry.findPeople(electorate.map((one) => one.personId)))
+    .filter((person) => firstReaders.every((first) => areIndependent(first, person, at)))
+    .map(({ id }) => id);
+  const others = electorate.filter(
+    ({ personId }) => personId !== member && independentIds.includes(personId),
   );
   const chairs = others.filter(({ role }) => role === "council-chair");
   return chairs.length > 0 ? chairs : others;
 };
-
-const toRecipient = ({ person: { id, name, email } }: SeatHolder): SessionMailRecipient => ({
-  personId: id,
-  name,
-  email,
-});

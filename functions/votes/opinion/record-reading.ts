@@ -4,13 +4,13 @@ import type { BallotAnswer, Session, Voter } from "../../../schemas/votes/sessio
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { StaleWrite, NotFound, Unavailable } from "../../platform/pure/errors.ts";
-import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { encryptAnswers } from "../ballot/submit-ballot.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import { buildOpinionMails, type OpinionMailDeps } from "./build-opinion-mails.ts";
 import { type ReadingDifference, compareReadings } from "./opinion.rules.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
 
 /** One reader's entry of a member's written opinion. */
 type ReadingInput = {
@@ -55,11 +55,13 @@ export async function recordReading(
       const previous =
         existing?.scan.id === scan.id ? decryptReadings(deps, existing, scanBytes) : undefined;
       if (reader === "compares" && !previous) return { outcome: "other-paper" };
-      if (reader === "compares" && previous && (await areOne(deps, previous.entered.by, by)))
-        return { outcome: "yourself" };
+      const counterpart = reader === "enters" ? previous?.compared : previous?.entered;
+      const isSecondPerson = !counterpart || (await isIndependentOf(deps, counterpart, by));
+      if (reader === "compares" && !isSecondPerson) return { outcome: "yourself" };
 
       const now = deps.clock.now();
-      const readings = withReading(previous, reader, { by, at: now, answers });
+      const reading = { by, at: now, answers };
+      const readings = withReading(isSecondPerson ? previous : undefined, reader, reading);
       const other = reader === "enters" ? readings.compared : readings.entered;
       const differences = other
         ? compareReadings(answers, other.answers, withdrawnIds(session))
@@ -103,18 +105,16 @@ export async function recordReading(
   );
 }
 
-/** Whether two accounts are, or may be, the same person's. */
-const areOne = async (
+const isIndependentOf = async (
   { registry }: Pick<Deps, "registry">,
-  firstId: string,
-  secondId: string,
+  { by, at }: Reading,
+  readerId: string,
 ): Promise<boolean> => {
-  if (firstId === secondId) return true;
   const [first, second] = await Promise.all([
-    registry.findPerson(firstId),
-    registry.findPerson(secondId),
+    registry.findPerson(by),
+    registry.findPerson(readerId),
   ]);
-  return first !== undefined && second !== undefined && mayBeSamePerson(first, second);
+  return first && second ? areIndependent(first, second, at) : by !== readerId;
 };
 
 type Reading = {
@@ -124,16 +124,13 @@ type Reading = {
 };
 type Readings = { readonly entered: Reading; readonly compared?: Reading };
 
-/**
- * Adds a new reading. One person is never both readers, even if their role has changed in between.
- */
 const withReading = (
   previous: Readings | undefined,
   reader: OpinionReaderRole,
   reading: Reading,
 ): Readings => {
   if (reader === "compares" && previous) return { ...previous, compared: reading };
-  const compared = previous?.compared?.by === reading.by ? undefined : previous?.compared;
+  const compared = previous?.compared;
   return { entered: reading, ...(compared && { compared }) };
 };
 

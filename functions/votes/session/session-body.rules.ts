@@ -82,7 +82,7 @@ export type OpinionReaderRole = "enters" | "compares";
  * Returns the viewer's role for a session's written opinions, if any. In a cluster, the leader
  * enters and the desk checks, because the members compete for its flags and could collude. In the
  * council, the desk enters and a member who is not on the desk checks. In a bloc, a reviewer
- * checks. If the alliance leads the bloc, the person who opened the session enters.
+ * or the desk checks. If the alliance leads the bloc, the person who opened the session enters.
  */
 export const getOpinionReaderRole = (
   viewer: Viewer,
@@ -97,8 +97,7 @@ export const getOpinionReaderRole = (
   const cluster = clusters.find(({ id }) => id === clusterId);
   if (!cluster) return undefined;
   if (findMemberSeat(viewer, cluster, cluster.leader)) return "enters";
-  if (cluster.allianceId !== undefined) {
-    if (!findBlocReviewerSeat(viewer, cluster)) return undefined;
+  if (findBlocReviewerSeat(viewer, cluster)) {
     return cluster.leader === cluster.allianceId && openedBy === viewer.person.id
       ? "enters"
       : "compares";

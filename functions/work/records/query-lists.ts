@@ -62,7 +62,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
       Promise.all(withRole("officer").map((seat) => queryUnit(deps, seat))),
       Promise.all(withRole("reviewer", "desk").map((seat) => nominations.listByHolder(seat))),
       Promise.all([
-        ...withRole("cluster-voter", "officer", "desk", "reviewer").map((seat) =>
+        ...withRole("cluster-voter", "officer", "desk", "reviewer", "administrator").map((seat) =>
           queue(seat, true),
         ),
         ...(has("desk")

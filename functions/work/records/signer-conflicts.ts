@@ -3,10 +3,10 @@ import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isNominee } from "../../nominations/stages/recusal.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { areOnePerson } from "../../platform/pure/people/independence.ts";
 
 /**
  * Returns the awardees for whom a signer has a conflict of interest: the signer personally,
@@ -43,7 +43,7 @@ export async function findConflictingAwardees(
   const appraisers = await registry.findPeople(appraiserSeats.map(({ personId }) => personId));
   // Match every account that may belong to the same person.
   const accountIds = new Set(
-    appraisers.flatMap((entry) => (mayBeSamePerson(entry, person) ? [entry.id] : [])),
+    appraisers.flatMap((entry) => (areOnePerson(entry, person) ? [entry.id] : [])),
   );
   const events =
     accountIds.size > 0

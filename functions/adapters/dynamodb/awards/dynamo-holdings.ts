@@ -13,6 +13,7 @@ import type { WorkTable } from "../work-table.ts";
 import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildSeatKey, buildPersonWrites, buildSeatWrites } from "../registry/registry-writes.ts";
+import { keepFormerFacts } from "../registry/edited-rows.ts";
 
 /** Creates the registry's methods that end a seat holder's term, with or without a successor. */
 export const createSeatTermMethods = (
@@ -41,6 +42,8 @@ export const createSeatTermMethods = (
             { ...from, email: predecessor.email },
             { ...to, email: successor.email },
           ];
+          const rows = { people: [successor], roles: [to] };
+          const { people } = await keepFormerFacts(table, rows, clock.now());
           return {
             event: {
               kind: "passed",
@@ -51,7 +54,7 @@ export const createSeatTermMethods = (
             writes: [
               ...buildSeatWrites(from),
               ...buildSeatWrites(to),
-              ...buildPersonWrites(successor),
+              ...people.flatMap(buildPersonWrites),
               ...(proposal ? [buildProposalWrite(proposal)] : []),
               ...buildOutboxWrites(mails ?? [], clock.now()),
             ],

@@ -22,6 +22,7 @@ import {
 } from "./to-format-2.ts";
 import type { TableScanner } from "./scan-table.ts";
 import { indexTasks, signImportedAwards } from "./to-format-4.ts";
+import { tieAccounts } from "./tie-accounts.ts";
 
 const implementations: Readonly<
   Record<TableMigrationName, (context: MigrationContext) => Promise<void>>
@@ -39,6 +40,7 @@ const implementations: Readonly<
   "index-unsubmitted": indexUnsubmitted,
   "index-emails": indexEmails,
   "index-links": indexLinks,
+  "tie-accounts": tieAccounts,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

@@ -6,6 +6,8 @@ import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import type { TableWrite } from "../table-writes.ts";
 import { buildRegistryWrites } from "./registry-writes.ts";
+import { withTies } from "../../../../schemas/rules/registry/ties.rules.ts";
+import { loadAppointmentTies } from "./appointment-ties.ts";
 
 /** Rows per transaction when writing the registry in bulk. DynamoDB allows 100. */
 export const registryBatchSize = 90;
@@ -29,23 +31,27 @@ export const buildEditedRowWrites = (rows: Partial<RegistryFile>): TableWrite[] 
     "put" in write ? { ...write, put: { ...write.put, keptHere: true } } : write,
   );
 
-/** Most writers of a person know nothing of the phone number, and must not drop it. */
-export function keepPhones(people: readonly Person[], stored: readonly Person[]): Person[] {
-  const phones = new Map(stored.map(({ id, phone }) => [id, phone]));
+/** Most writers of a person know nothing of the phone number and the ties, and must not drop them. */
+export function keepPhonesAndTies(people: readonly Person[], stored: readonly Person[]): Person[] {
+  const byId = new Map(stored.map((person) => [person.id, person]));
   return people.map((person) => {
-    const phone = phones.get(person.id) ?? person.phone;
-    return phone === undefined ? person : { ...person, phone };
+    const { phone = person.phone, ties = [] } = byId.get(person.id) ?? {};
+    return withTies(phone === undefined ? person : { ...person, phone }, ties);
   });
 }
 
-/** Adds to rows that are about to be written the names and addresses that they replace. */
+/**
+ * Adds to rows that are about to be written the names and addresses that they replace, and to
+ * people the ties of their new terms.
+ */
 export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
   table: WorkTable,
   rows: Rows,
   at: Instant,
 ): Promise<Rows> {
-  const { organisations = [], people = [], clusters = [] } = rows;
-  const [storedOrganisations, storedPeople, storedClusters] = await Promise.all([
+  const { organisations = [], people = [], clusters = [], roles = [] } = rows;
+  const [ties, storedOrganisations, storedPeople, storedClusters] = await Promise.all([
+    loadAppointmentTies(table, roles),
     table.getMany(
       Organisation,
       organisations.map(({ id }) => keys.organisation(id)),
@@ -67,10 +73,11 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
     const byKey = new Map(stored.map((row) => [keyOf(row), row]));
     return next.map((row) => withFormerFacts(row, byKey.get(keyOf(row)), at));
   };
+  const tied = people.map((person) => withTies(person, ties.get(person.id) ?? []));
   return {
     ...rows,
     organisations: merge(organisations, storedOrganisations),
-    people: merge(keepPhones(people, storedPeople), storedPeople),
+    people: merge(keepPhonesAndTies(tied, storedPeople), storedPeople),
     clusters: merge(clusters, storedClusters),
   };
 }

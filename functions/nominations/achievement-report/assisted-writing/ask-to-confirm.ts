@@ -9,13 +9,13 @@ import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { findOwnerSeat } from "../../../platform/pure/permissions.ts";
-import { mayBeSamePerson } from "../../../platform/pure/people/same-person.ts";
 import { seeOther, type Reply } from "../../../platform/reply.ts";
 import { isEditable } from "../../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";
 import { buildMailsForOfficers } from "../../dossier/recipients.ts";
 import { handleFactConfirmation } from "./check-facts.ts";
 import { factsAskedMail } from "./confirm.mails.ts";
+import { areIndependent } from "../../../platform/pure/people/independence.ts";
 
 const dependencies = [
   providers.clock,
@@ -58,7 +58,7 @@ export async function askToConfirm(
 const linkLifetimeSeconds = 60 * 86_400;
 
 /**
- * Builds an email with a personal link for each officer. The writer is left out, under any account.
+ * Builds an email with a personal link for each officer who is independent of the writer.
  */
 const buildConfirmationMails = async (
   deps: ConfirmationDeps,
@@ -80,7 +80,9 @@ const buildConfirmationMails = async (
       expires,
     },
   }));
-  return mails.filter(({ to }) => !mayBeSamePerson(to, writer));
+  const officers = await deps.registry.findPeople(mails.map(({ to }) => to.personId));
+  const independent = officers.filter((one) => areIndependent(one, writer, deps.clock.now()));
+  return mails.filter(({ to }) => independent.some(({ id }) => id === to.personId));
 };
 
 export const handler = page({

@@ -6,7 +6,6 @@ import type { PageRequest } from "../../../platform/page.ts";
 import { Forbidden } from "../../../platform/pure/errors.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../../platform/pure/permissions.ts";
-import { mayBeSamePerson } from "../../../platform/pure/people/same-person.ts";
 import { htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
@@ -19,6 +18,7 @@ import { factsAnsweredMail } from "./confirm.mails.ts";
 import { ConfirmFactsPage } from "./confirm.page.tsx";
 import { selectNewFactAnswers, factsForm, toFactAnswers } from "./confirm.rules.ts";
 import { confirmMessages } from "./confirm.messages.ts";
+import { areIndependent } from "../../../platform/pure/people/independence.ts";
 
 type ConfirmationDeps = Pick<
   Deps,
@@ -51,9 +51,9 @@ export async function handleFactConfirmation(
     registry.findPerson(nomination.writing?.personId ?? ""),
   ]);
   // The writer may not confirm their own work, under any account.
-  if (!writer || mayBeSamePerson(writer, person))
+  if (!writer || !areIndependent(writer, person, clock.now()))
     throw new Forbidden(
-      `The writer of nomination ${nomination.id} is unknown or is the confirming officer`,
+      `The writer of nomination ${nomination.id} is unknown or not independent of the confirming officer`,
     );
   const definition = factsForm(pageContext.language);
   const pageProps = {

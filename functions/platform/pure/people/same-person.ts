@@ -1,13 +1,13 @@
-import type { Person } from "../../../../schemas/registry/registry.ts";
+import type { Account } from "../../../../schemas/registry/registry.ts";
 import { normalisePersonForSearch } from "../../../../schemas/values/normalise-text.ts";
 
-type Account = Pick<Person, "name"> & Partial<Pick<Person, "email">>;
+type Named = Pick<Account, "email" | "name">;
 
 /**
- * Whether two accounts may belong to one person, because they share a name or a mailbox. Such
- * accounts cannot act as each other's second approver, so two namesakes need a third person.
+ * Whether two accounts may belong to one person, because they share a name or a mailbox. A check
+ * by a second person needs the stricter `areIndependent`.
  */
-export const mayBeSamePerson = (account: Account, other: Account): boolean =>
+export const mayBeSamePerson = (account: Named, other: Named): boolean =>
   normalisePersonForSearch(account.name) === normalisePersonForSearch(other.name) ||
   (account.email !== undefined &&
     other.email !== undefined &&

@@ -15,6 +15,7 @@ import {
 import type { Viewer } from "../../../platform/pure/page-context.ts";
 import { blocsPath, newBlocSessionPath } from "../bloc-paths.rules.ts";
 import { listOpenableBodies } from "../session-body.rules.ts";
+import { areIndependent } from "../../../platform/pure/people/independence.ts";
 
 type OpeningKind =
   | "bloc"
@@ -51,7 +52,9 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
       return [{ ...own, kind: "bloc", ...at(blocsPath(season), season.name), stalledSince: since }];
     if (!meeting)
       return [{ ...own, kind: "blocSession", ...at(newBlocSessionPath(season, bloc), bloc.name) }];
-    const mayAct = ({ person }: Viewer) => !meeting.authorIds.includes(person.id);
+    const mayAct = ({ person }: Viewer) =>
+      !meeting.authorIds.includes(person.id) &&
+      (meeting.authors ?? []).every((author) => areIndependent(author, person, since));
     return [{ ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), bloc.name), mayAct }];
   }
   const path = `${routes.newSession()}?season=${season.id}&body=`;

@@ -126,7 +126,7 @@ it("a registry file that grants a decision-making seat restores the address that
   await forms.correct("admin", "hoa", proposersAddress);
   for (const from of ["2023-01-01", "2028-01-01"]) {
     await forms.loadSeat("chairman", hoa, { from });
-    expect(await deps.registry.findPerson("hoa")).toEqual(hoa);
+    expect(await deps.registry.findPerson("hoa")).toMatchObject(hoa);
   }
 });
 
@@ -142,7 +142,9 @@ describe("a correction", () => {
     await forms.handOver("admin", "chairman", "chu-tich", signedInAs("council-2").person);
     await forms.answer("chu-tich", "agreed");
     await approveFirst("council-3");
-    expect(await deps.registry.findPerson("council-2")).toEqual(signedInAs("council-2").person);
+    expect(await deps.registry.findPerson("council-2")).toMatchObject(
+      signedInAs("council-2").person,
+    );
   });
 
   it("needs approval for a seat that has not begun", async () => {
@@ -151,7 +153,7 @@ describe("a correction", () => {
       name: "Forbidden",
     });
     await forms.correct("admin", "hoa", proposersAddress);
-    expect(await deps.registry.findPerson("hoa")).toEqual(hoa);
+    expect(await deps.registry.findPerson("hoa")).toMatchObject(hoa);
     await forms.answer("chu-tich", "agreed");
     expect(await deps.registry.findPerson("hoa")).toMatchObject(proposersAddress);
     expect(await forms.seatLogDifferences()).toEqual([]);
@@ -166,7 +168,7 @@ describe("a correction", () => {
     const racing = registryFormDriver({ ...deps, registry: { ...deps.registry, saveEdit } });
     const reply = await racing.correct("admin", "hoa", proposersAddress);
     expect(reply.headers?.["location"]).toContain("?proposed=");
-    expect(await deps.registry.findPerson("hoa")).toEqual(hoa);
+    expect(await deps.registry.findPerson("hoa")).toMatchObject(hoa);
   });
 });
 

@@ -15,6 +15,7 @@ import {
 } from "../../../support/bloc-fixture.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { nameStandIn } from "../../../../functions/registry/seats/stand-in/name-stand-in.ts";
 
 let deps: BlocFixture;
 let id = "";
@@ -147,13 +148,8 @@ it("needs two people of an alliance that leads its bloc", async () => {
     blocs: [aBloc(1, range(1, 6), { leader: "lm-kon-tum" })],
     seats: [["officer", "lm-kon-tum", "van-phong"]],
   });
-  expect(await record("lan", ["1", "2", "3"])).toMatchObject({
-    status: 409,
-    text: expect.stringContaining("cán bộ lập hồ sơ của Liên minh"),
-  });
   await record("van-phong", ["1", "2", "3"]);
   await uploadMinutes();
-  expect((await act("lan", "send")).status).toBe(422);
   await act("van-phong", "send");
   expect((await act("lan", "confirm", { checked: "yes" })).status).toBe(303);
 });
@@ -166,6 +162,40 @@ it("lets only the other reviewer confirm what a reviewer recorded", async () => 
   expect([await blocTasks("lan"), await blocTasks("pho")]).toEqual([[], ["blocMeeting"]]);
   await expect(act("lan", "confirm", { checked: "yes" })).rejects.toThrow(Forbidden);
 });
+
+it.each([
+  ["desk", []],
+  ["admin", ["desk"]],
+])(
+  "asks the %s to confirm if the only other reviewer is the author's stand-in",
+  async (second, vacant) => {
+    await start();
+    for (const id of vacant) {
+      const ended = { ...deps.viewer(id).seats[0]!, until: "2022-01-01" };
+      await deps.registry.endSeat(ended, { actor: { kind: "system" }, facts: {} });
+    }
+    const term = { seat: "reviewer@lm-kon-tum", from: "10/10/2022", until: "20/10/2022" };
+    const person = { name: "A Thay", email: "thay@mau.example" };
+    await nameStandIn(deps, deps.request("lan", "/stand-in", { ...term, ...person }));
+    const standIn = (await deps.registry.findPersonByEmail(person.email))!;
+    const viewer = {
+      person: standIn,
+      seats: await deps.registry.listSeatsByPerson(standIn.id, "2022-10-10"),
+    };
+    await record("lan", ["1", "2", "3"]);
+    await uploadMinutes();
+    await act("lan", "send");
+    const confirmation = deps.request("lan", `/meetings/${id}`, { act: "confirm" }, { id });
+    await expect(answerMeeting(deps, { ...confirmation, viewer })).rejects.toThrow(Forbidden);
+    expect((await loadTasks(deps, viewer)).rows.map(({ kind }) => kind)).not.toContain(
+      "blocMeeting",
+    );
+    expect(await blocTasks(second)).toEqual(["blocMeeting"]);
+    expect((await open(second)).text).toContain("Xác nhận kết quả");
+    expect((await act(second, "confirm", { checked: "yes" })).status).toBe(303);
+    expect((await deps.findNomination(1)).blocResult?.rank).toBe(1);
+  },
+);
 
 it("refuses a wrong result at its field, and one that a ballot has overtaken", async () => {
   await start();

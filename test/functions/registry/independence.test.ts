@@ -1,0 +1,152 @@
+import { afterEach, expect, it } from "vitest";
+import { tableScanner } from "../../../functions/adapters/dynamodb/migrations/scan-table.ts";
+import { tieAccounts } from "../../../functions/adapters/dynamodb/migrations/tie-accounts.ts";
+import { buildPersonWrites } from "../../../functions/adapters/dynamodb/registry/registry-writes.ts";
+import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
+import { addToEarlierAward } from "../../../functions/nominations/documents/earlier-award-scan.ts";
+import { Forbidden } from "../../../functions/platform/pure/errors.ts";
+import { answerEntry } from "../../../functions/registry/earlier-awards/answer-entry.ts";
+import { enterAward } from "../../../functions/registry/earlier-awards/enter-award.ts";
+import { nameStandIn } from "../../../functions/registry/seats/stand-in/name-stand-in.ts";
+import { localConfig } from "../../../infra/local/host/local-config.ts";
+import { anAcceptedFile } from "../../support/a-nomination.ts";
+import { aSignedInRequest } from "../../support/a-request.ts";
+import { anId } from "../../support/a-session.ts";
+import { sampleRegistry } from "../../support/sample-registry.ts";
+import { type StoredFixture, storedFixture } from "../../support/stored-fixture.ts";
+import { registryFormDriver } from "./registry-forms.ts";
+
+let deps: StoredFixture;
+let forms: ReturnType<typeof registryFormDriver>;
+afterEach(() => deps.close());
+
+const start = async (registry = sampleRegistry) => {
+  deps = await storedFixture(registry);
+  forms = registryFormDriver(deps);
+};
+
+type Fields = Record<string, string>;
+const post = async (who: string, params: Fields, fields: Fields) =>
+  aSignedInRequest(await forms.viewer(who), {
+    method: "POST",
+    params,
+    form: new URLSearchParams(fields),
+  });
+const idOf = async (email: string) => (await deps.registry.findPersonByEmail(email))!.id;
+
+const standIn = async (name: string, email: string, by = "lan", seat = "reviewer@lm-kon-tum") => {
+  const fields = { seat, name, email, from: "10/10/2022", until: "12/10/2022" };
+  await nameStandIn(deps, await post(by, {}, fields));
+};
+
+/** Enters an earlier award as `author`, and returns who is asked to confirm it. */
+const send = async (number: number, author: string) => {
+  const id = anId("e", number);
+  const fields = {
+    id,
+    who: "individual",
+    name: "Trần Thị Thúy",
+    award: "FIGHTER_BASE",
+    year: String(2019 + number),
+    number: `${number}/QĐ-HTX`,
+    date: `05/01/${2020 + number}`,
+    issuer: "Giám đốc HTX",
+  };
+  const entered = await enterAward(deps, await post(author, { unit: "htx-po-ko" }, fields));
+  expect(entered.status).toBe(303);
+  await addToEarlierAward(deps, anAcceptedFile(id, "evidence"));
+  const before = deps.mails.length;
+  await answerEntry(deps, await post(author, { id }, { action: "send" }));
+  return deps.mails.slice(before).map(({ to }) => to.personId);
+};
+const confirm = async (number: number, who: string) =>
+  (await answerEntry(deps, await post(who, { id: anId("e", number) }, { action: "confirm" })))
+    .status;
+
+it("takes a holder and all their stand-ins for one person, and asks the desk instead", async () => {
+  await start();
+  await standIn("A Thay", "thay@kontum.example");
+  await standIn("B Thế", "the@kontum.example");
+  const [first, second] = [await idOf("thay@kontum.example"), await idOf("the@kontum.example")];
+  expect([await send(1, "lan"), await send(2, first)]).toEqual([["desk"], ["desk"]]);
+  await expect(confirm(1, first)).rejects.toThrow(Forbidden);
+  await expect(confirm(2, "lan")).rejects.toThrow(Forbidden);
+  await expect(confirm(2, second)).rejects.toThrow(Forbidden);
+  expect([await confirm(1, "desk"), await confirm(2, "admin")]).toEqual([303, 303]);
+});
+
+it("keeps them one person after the term, in a later seat", async () => {
+  await start();
+  const person = { name: "A Thay", email: "thay@kontum.example" };
+  await standIn(person.name, person.email);
+  deps.setNow("2023-06-01T03:00:00.000Z");
+  await forms.appoint("admin", "reviewer", person, "lm-kon-tum");
+  expect(await send(1, "lan")).toEqual(["desk"]);
+  await expect(confirm(1, await idOf(person.email))).rejects.toThrow(Forbidden);
+});
+
+it("does not ask the desk's stand-in to approve the desk's proposal after 30 days", async () => {
+  await start();
+  const person = { name: "A Thay", email: "thay@vca.example" };
+  await standIn(person.name, person.email, "desk", "desk@lien-minh-htx-viet-nam");
+  await forms.answer("admin", "agreed");
+  deps.setNow("2023-06-01T03:00:00.000Z");
+  await forms.loadSeat(
+    "administrator",
+    { ...person, id: await idOf(person.email) },
+    { from: "2023-01-01" },
+  );
+  await forms.loadSeat("administrator", (await forms.viewer("desk")).person, {
+    from: "2023-01-01",
+  });
+  const before = forms.approversAsked().length;
+  await forms.appoint("desk", "chairman", { name: "Lê Mới", email: "moi@vca.example" });
+  expect(forms.approversAsked().slice(before)).toEqual(["chu-tich", "admin"]);
+});
+
+it("ties an account for 30 days to the person who changed its address", async () => {
+  await start();
+  await forms.correct("lan", "hoa", { email: "khac@kontum.example" });
+  expect(await send(1, "hoa")).toEqual(["desk"]);
+  deps.setNow("2022-11-09T03:00:00.000Z");
+  await expect(confirm(1, "lan")).rejects.toThrow(Forbidden);
+  expect(await send(2, "hoa")).toEqual(["lan"]);
+});
+
+it("ties a new reviewer to the administrator who appointed them", async () => {
+  await start();
+  const person = { name: "A Mới", email: "moi@kontum.example" };
+  await forms.appoint("admin", "reviewer", person, "lm-kon-tum");
+  expect(await send(1, "admin")).toEqual(["lan"]);
+  await expect(confirm(1, await idOf(person.email))).rejects.toThrow(Forbidden);
+});
+
+it("lets a lone administrator confirm for the reviewer whom they have just appointed", async () => {
+  const roles = sampleRegistry.roles.filter(({ role }) => role !== "desk" && role !== "reviewer");
+  await start({ ...sampleRegistry, roles });
+  const person = { name: "A Mới", email: "moi@kontum.example" };
+  await forms.appoint("admin", "reviewer", person, "lm-kon-tum");
+  expect(await send(1, await idOf(person.email))).toEqual(["admin"]);
+  expect(await confirm(1, "admin")).toBe(303);
+});
+
+it("restores the ties of data from before format 6", async () => {
+  await start();
+  await standIn("A Thay", "thay@kontum.example");
+  await forms.correct("lan", "hoa", { email: "khac@kontum.example" });
+  await forms.correct("admin", "chu-tich", { email: "khac@vca.example" });
+  await forms.answer("council-1", "agreed");
+  const ids = [await idOf("thay@kontum.example"), "hoa", "chu-tich"];
+  const loadTies = async () =>
+    Promise.all(ids.map(async (id) => (await deps.registry.findPerson(id))?.ties));
+  const table = dynamoWorkTable(localConfig.tables.work);
+  for (const { ties: _ties, ...person } of await deps.registry.findPeople(ids))
+    await table.write(buildPersonWrites(person));
+  const progress = { position: undefined, save: () => Promise.resolve() };
+  await tieAccounts({ table, scanner: tableScanner(localConfig.tables.work).resume(progress) });
+  expect(await loadTies()).toEqual([
+    [{ personId: "lan" }],
+    [{ personId: "lan", until: "2022-11-08" }],
+    [{ personId: "admin", until: "2022-11-08" }],
+  ]);
+});
