@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { stateMachines } from "../../workflows/definitions.ts";
@@ -76,6 +76,14 @@ describe("project structure", () => {
       return readFileSync(join(root, path), "utf8").split("\n").length > 260;
     });
     expect(long).toEqual([]);
+  });
+
+  it("limits a folder of functions/ to 25 source files", () => {
+    const byFolder = Object.groupBy(
+      sources.filter((path) => path.startsWith("functions/")),
+      dirname,
+    );
+    expect(Object.keys(byFolder).filter((folder) => byFolder[folder]!.length > 25)).toEqual([]);
   });
 
   it("has no default exports", () => {

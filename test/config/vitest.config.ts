@@ -4,6 +4,7 @@ import { defineConfig, mergeConfig } from "vitest/config";
 import type { Plugin, ViteUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { findChromium } from "../browser/find-chromium.ts";
+import { requestCachePlugin } from "./request-cache-plugin.ts";
 import { compileCacheFolder } from "../support/child-env.ts";
 import { codeRoot as root, fontsFolder } from "../../infra/installation.ts";
 
@@ -139,7 +140,7 @@ function configureProject(project: Project, leftOut: readonly string[]) {
 export default defineConfig(({ mode }) => {
   const leftOut = filesLeftOut(mode);
   return mergeConfig(common, {
-    plugins: [embeddedDatabasePlugin],
+    plugins: [embeddedDatabasePlugin, requestCachePlugin],
     test: {
       projects: projects.map((project) => configureProject(project, leftOut)),
       reporters: ["minimal"],

@@ -63,12 +63,16 @@ const formActions = (seen: typeof deps) => ({
   "adding a cooperative": numbered((number) =>
     editOrganisation(
       seen,
-      postAs("lan", {
-        kind: "cooperative",
-        name: `HTX Nam Yang ${number}`,
-        province: "Kon Tum",
-        place: "",
-      }),
+      postAs(
+        "lan",
+        {
+          kind: "cooperative",
+          name: `HTX Nam Yang ${number}`,
+          province: "Kon Tum",
+          place: "",
+        },
+        { organisation: "new" },
+      ),
     ),
   ),
   "freezing a nomination": numbered(async (number) => {

@@ -97,7 +97,7 @@ async function apply(next: Edit, added: Map<string, string>): Promise<void> {
   switch (next.kind) {
     case "add": {
       const fields = { ...next, kind: "cooperative", province: "Lâm Đồng" };
-      const { headers } = await editOrganisation(deps, post(fields));
+      const { headers } = await editOrganisation(deps, post(fields, { organisation: "new" }));
       const id = headers?.["location"]?.match(/o-[0-9a-f]+/u)?.[0];
       if (id === undefined) return;
       const input = JSON.stringify(fields);

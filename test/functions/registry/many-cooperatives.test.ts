@@ -181,7 +181,11 @@ describe("the registry's pages with many cooperatives", () => {
     const pages = {
       "a unit's request": () =>
         answerJoinRequestAsManager(deps, adminRequest({ params: { organisation: "htx-moi" } })),
-      "entering a unit": () => editOrganisation(deps, adminRequest({ method: "POST", form })),
+      "entering a unit": () =>
+        editOrganisation(
+          deps,
+          adminRequest({ method: "POST", params: { organisation: "new" }, form }),
+        ),
     };
     for (const page of Object.values(pages)) {
       let reply: Reply | undefined;

@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openBallotTable } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
+import { withRequestCache } from "../../../functions/platform/request-cache.ts";
 import type { BallotBoxStore } from "../../../functions/ports/votes/ballots.ts";
 import { anId } from "../../support/a-session.ts";
 import { startEmbeddedStores } from "../../support/embedded-stores.ts";
@@ -33,6 +34,18 @@ const openBox = async (members = 30) => {
 };
 
 describe("a ballot box", () => {
+  it("is read afresh by the request that opens or closes it", async () => {
+    const sessionId = anId("s", ++sessionCount);
+    const readState = async () => (await boxes.find(sessionId, 1))?.state;
+    await withRequestCache(async () => {
+      expect(await readState()).toBeUndefined();
+      await boxes.open({ sessionId, round: 1, state: "open", closesAt, members: 3, cast: 0 });
+      expect(await readState()).toBe("open");
+      await boxes.close(sessionId, 1, now);
+      expect(await readState()).toBe("closed");
+    });
+  });
+
   it("accepts one of a hundred concurrent ballots from the same voter", async () => {
     const { sessionId, cast } = await openBox();
     const outcomes = await Promise.all(Array.from({ length: 100 }, () => cast("lan")));

@@ -161,7 +161,11 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
     const form = { kind: "cooperative", name: "HTX nam yang", province: "Kon Tum", place: "" };
     await editOrganisation(
       deps,
-      aSignedInRequest(signedInAs("lan"), { method: "POST", form: new URLSearchParams(form) }),
+      aSignedInRequest(signedInAs("lan"), {
+        method: "POST",
+        params: { organisation: "new" },
+        form: new URLSearchParams(form),
+      }),
     );
     const stale = await lists.review("lan", first.path, reason);
     expect(stale).toMatchObject({ status: 409 });

@@ -12,12 +12,12 @@ beforeEach(async () => {
 });
 afterEach(() => deps.close());
 
-const requestOrganisation = (fields?: Record<string, string>, organisation?: string, who = "lan") =>
+const requestOrganisation = (fields?: Record<string, string>, organisation = "new", who = "lan") =>
   editOrganisation(
     deps,
     aSignedInRequest(signedInAs(who), {
       method: fields ? "POST" : "GET",
-      params: organisation === undefined ? {} : { organisation },
+      params: { organisation },
       form: new URLSearchParams(fields),
     }),
   );

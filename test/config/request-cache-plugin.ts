@@ -1,0 +1,50 @@
+import { readFileSync } from "node:fs";
+import { join, sep } from "node:path";
+import type { Plugin } from "vitest/config";
+import { type FunctionSpec, manifest } from "../../functions/manifest.ts";
+import { codeRoot } from "../../infra/installation.ts";
+
+const handlerFiles = Object.values<FunctionSpec>(manifest).flatMap(
+  ({ entry, routes = {} }) => entry ?? Object.values(routes),
+);
+
+/** The names that handlers pass to `inject`. */
+const useCases = new Set(
+  handlerFiles.flatMap(
+    (file) => /\binject\(\s*(?:\w+|\[[^\]]*\]),\s*(\w+)/u.exec(readSource(file))?.[1] ?? [],
+  ),
+);
+
+function readSource(file: string): string {
+  return readFileSync(join(codeRoot, file), "utf8");
+}
+
+const functionsFolder = join(codeRoot, "functions/").replaceAll(sep, "/");
+
+/**
+ * Handler tests call a use case directly, without the wrapper that gives it a request cache on
+ * Lambda. This gives each such call its own cache, so that a stale read fails in a test too.
+ */
+export const requestCachePlugin: Plugin = {
+  name: "request-cache",
+  transform(code, id) {
+    if (!id.startsWith(functionsFolder)) return undefined;
+    const names = [...code.matchAll(/^export (?:async )?(?:function|const) (\w+)/gmu)]
+      .map(([, name]) => name!)
+      .filter((name) => useCases.has(name));
+    if (names.length === 0) return undefined;
+    // Padding keeps every position, and so the source map.
+    const unexported = code.replaceAll(
+      new RegExp(`^export(?= (?:async )?(?:function|const) (?:${names.join("|")})\\b)`, "gmu"),
+      " ".repeat("export".length),
+    );
+    const wrappers = names.map(
+      (name) => `
+const ${name}InRequest = (...args) =>
+  requestCache.getRequestScope() ? ${name}(...args) : requestCache.withRequestCache(() => ${name}(...args));
+export { ${name}InRequest as ${name} };`,
+    );
+    const cacheImport = `import * as requestCache from "${functionsFolder}platform/request-cache.ts";`;
+    return { code: [unexported, cacheImport, ...wrappers].join("\n"), map: null };
+  },
+};
