@@ -6,7 +6,6 @@ import type { FunctionSpec } from "../functions/manifest.ts";
 const sourceFolders = ["functions", "schemas", "workflows"];
 const extraInputFiles = [
   "infra/aws/lambda-bundles.ts",
-  "infra/aws/pure-constants.ts",
   "infra/bundling.ts",
   "infra/local/emulators/dynamodb/in-process-client.ts",
   "infra/routes.ts",

@@ -5,7 +5,6 @@ import { prepareBundleFolder } from "../bundle-cache.ts";
 import { fallbackCredentialProviders, mainFields } from "../bundling.ts";
 import { codeRoot } from "../installation.ts";
 import { prepareEntryFile } from "../routes.ts";
-import { createPureConstantsPlugin } from "./pure-constants.ts";
 
 /** Where the package holds the Lambda bundles, relative to `dist/`. */
 export const prebuiltLambdasPath = "bundles/lambda";
@@ -52,7 +51,6 @@ export async function bundleForLambda(entry: string, folder: string): Promise<vo
     input: entry,
     cwd: codeRoot,
     platform: "node",
-    plugins: [await createPureConstantsPlugin()],
     external: fallbackCredentialProviders,
     resolve: { mainFields },
     transform: { target: "node24" },
