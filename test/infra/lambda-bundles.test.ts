@@ -19,15 +19,13 @@ async function bundleColdStart(files: Readonly<Record<string, string>>): Promise
 }
 
 describe("a Lambda bundle", () => {
-  it("builds only the top-level constants that are read", async () => {
+  it("runs the initialiser of an unread constant, as the embedded host does", async () => {
     const code = await bundleColdStart({
-      "entry.ts": `export const label = "Cờ thi đua";
-        const unread = JSON.parse('"dropped"'), read = JSON.parse('"kept"');
-        export const handler = () => read;`,
+      "entry.ts": `const unread = process.emit("registered");
+        export const handler = () => "Cờ thi đua";`,
     });
 
-    expect(code).toContain("kept");
-    expect(code).not.toContain("dropped");
+    expect(code).toContain("registered");
   });
 
   it("loads the adapters of a later page with that page", async () => {

@@ -201,6 +201,20 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
     });
   });
 
+  it("is written to its end while another province's import is still unwritten", async () => {
+    const other = await lists.upload("lan", [namYang]);
+    await lists.review("lan", other.path, reason);
+    const own = await lists.upload("binh", [
+      { ...namYang, province: "Gia Lai", officers: "", emails: "" },
+    ]);
+    const before = await lists.download("binh");
+    expect((await lists.review("binh", own.path, reason)).status).toBe(303);
+    expect((await lists.review("binh", own.path)).page).toContain("Đã ghi danh sách");
+
+    expect(await lists.download("binh")).toHaveLength(before.length + 1);
+    expect(await lists.download("lan")).toHaveLength(3);
+  });
+
   it("is limited to those who manage the province, and an upload is visible only to its sender", async () => {
     await expect(lists.download("hoa")).rejects.toMatchObject({ name: "Forbidden" });
     const { path } = await lists.upload("lan", [namYang]);
