@@ -1,5 +1,5 @@
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
-import { loadLineages } from "../../nominations/eligibility/past-awards.ts";
+import { loadLineages } from "../../work/load-lineages.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { isAwardOfLineage, type SignedAward } from "./signed-awards.rules.ts";

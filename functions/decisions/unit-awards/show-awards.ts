@@ -5,7 +5,7 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { loadLineages } from "../../nominations/eligibility/past-awards.ts";
+import { loadLineages } from "../../work/load-lineages.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { loadUnitAwards } from "./load-unit-awards.ts";

@@ -11,7 +11,13 @@ import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
 import { filesMessages } from "./files.messages.ts";
 import { showUploadPage } from "./show-upload-page.ts";
 
-const dependencies = [providers.files, providers.peopleLists, providers.publicUrl];
+const dependencies = [
+  providers.clock,
+  providers.files,
+  providers.peopleLists,
+  providers.publicUrl,
+  providers.registry,
+];
 
 /** Shows and edits the documents shared by a whole people list, until the list is submitted. */
 export async function collectListFiles(

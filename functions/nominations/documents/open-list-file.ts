@@ -8,7 +8,7 @@ import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
 import { fileReply } from "../../platform/http/file-reply.ts";
 import { asRequested } from "./files.rules.ts";
 
-const dependencies = [providers.files, providers.peopleLists];
+const dependencies = [providers.clock, providers.files, providers.peopleLists, providers.registry];
 
 /** Redirects to the exact checked object version of a people list's shared document. */
 async function openListFile(

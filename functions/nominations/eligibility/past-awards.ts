@@ -1,6 +1,6 @@
 import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
-import type { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
 import type { Candidate, EarlierAwards } from "../../../schemas/votes/session.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -10,6 +10,7 @@ import {
   lineageNames,
   classifyNominee,
 } from "../../../schemas/rules/award-history.rules.ts";
+import { loadLineages } from "../../work/load-lineages.ts";
 import { listDeclaredAwards, summariseDeclaredAwards } from "./declared-awards.rules.ts";
 import { formatPastAwards } from "./new-nomination.rules.ts";
 
@@ -117,21 +118,6 @@ export function listAwardedNamesakes(
   return awards.flatMap(({ nominee, correctedTo = nominee, namesake }) =>
     namesake === undefined ? [] : { name: correctedTo, namesake },
   );
-}
-
-/** Loads organisations and all their predecessors from mergers, one generation per query. */
-export async function loadLineages(
-  { registry }: Pick<Deps, "registry">,
-  ids: readonly string[],
-): Promise<ReadonlyMap<string, Organisation>> {
-  const known = new Map<string, Organisation>();
-  let pendingIds: readonly string[] = ids;
-  while (pendingIds.length > 0) {
-    const found = await registry.findOrganisations(pendingIds);
-    for (const organisation of found) known.set(organisation.id, organisation);
-    pendingIds = found.flatMap(({ predecessors }) => predecessors).filter((id) => !known.has(id));
-  }
-  return known;
 }
 
 /**

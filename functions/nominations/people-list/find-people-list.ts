@@ -5,22 +5,30 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { findSuccessorSeat } from "../../work/load-lineages.ts";
 
 /**
  * Loads a people list of the viewer's organisation, with the viewer's officer seat; otherwise
- * throws `NotFound`.
+ * throws `NotFound`. A merged alliance's list belongs to its successor, like its drafts.
  */
 export async function loadOwnPeopleList(
-  { peopleLists }: Pick<Deps, "peopleLists">,
+  deps: Pick<Deps, "clock" | "peopleLists" | "registry">,
   viewer: Viewer,
   id: string | undefined,
 ): Promise<{ readonly list: PeopleList; readonly seat: PersonRole }> {
   const parsedId = Id.safeParse(id);
-  const list = parsedId.success ? await peopleLists.find(parsedId.data) : undefined;
-  const seat = list && findViewerSeat(viewer, ["officer"], list.ownerId);
+  const list = parsedId.success ? await deps.peopleLists.find(parsedId.data) : undefined;
+  const seat =
+    list &&
+    (findViewerSeat(viewer, ["officer"], list.ownerId) ??
+      (await findSuccessorSeat(
+        deps,
+        viewer.seats.filter(({ role }) => role === "officer"),
+        list.ownerId,
+      )));
   if (!list || !seat)
     throw new NotFound(
       `People list ${parsedId.data ?? "(invalid id)"} was not found for this viewer`,
     );
-  return { list, seat };
+  return { list: { ...list, ownerId: seat.organisationId }, seat };
 }

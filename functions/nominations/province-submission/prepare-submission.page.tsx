@@ -26,6 +26,8 @@ export type AwaitingGroup = {
   /** Those that are drawn but not yet sent, at most one per addressee. */
   readonly drafts: readonly ProvinceSubmission[];
   readonly isSupplement: boolean;
+  /** All papers of the alliance and of those that it took over. */
+  readonly existing: readonly ProvinceSubmission[];
 };
 
 type Preparing = { readonly group: AwaitingGroup; readonly form: StateOf<typeof prepareForm> };

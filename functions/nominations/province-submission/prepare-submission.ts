@@ -22,7 +22,7 @@ import { getSubmissionKind } from "./province-submission.rules.ts";
 import { drawAndStore, type DrawDeps } from "./draw/draw-and-store.ts";
 import { getDefaultAddressee } from "./draw/submission-document.rules.ts";
 import { type AwaitingGroup, SubmissionsPage } from "./prepare-submission.page.tsx";
-import type { SenderRequest } from "./sender.ts";
+import { listOwnSubmissions, type SenderRequest } from "./sender.ts";
 import { prepareForm } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
@@ -39,8 +39,9 @@ export async function prepareSubmission(deps: PrepareDeps, request: SenderReques
   const overview = await loadOverview(deps, request);
   const { groups, submissions } = overview;
   const isPost = request.method === "POST";
-  const isAsked = ({ alliance, season, kind }: AwaitingGroup) =>
-    alliance.id === query.get("alliance") &&
+  // A draft that was drawn before a merger links here with its own alliance.
+  const isAsked = ({ alliance, season, kind, drafts }: AwaitingGroup) =>
+    (alliance.id === query.get("alliance") || drafts.some(({ id }) => id === query.get("draft"))) &&
     season.id === query.get("season") &&
     (kind === (query.get("kind") ?? undefined) || (!isPost && !query.has("kind")));
   const group = groups.find(isAsked) ?? (isPost ? undefined : groups.find(isUndrawn));
@@ -54,7 +55,8 @@ export async function prepareSubmission(deps: PrepareDeps, request: SenderReques
   const today = toLocalDate(deps.clock.now());
   const definition = prepareForm(language, awaiting, today, { kind, allianceId: alliance.id });
   const draft =
-    kind === "proposal" ? drafts.find(({ id }) => id === query.get("draft")) : drafts[0];
+    drafts.find(({ id }) => id === query.get("draft")) ??
+    (kind === "proposal" ? undefined : drafts.find((one) => one.allianceId === alliance.id));
   const signer = (draft ?? submissions[0])?.signer;
   const isInOtherDraft = (id: string) =>
     drafts.some((one) => one !== draft && one.entries.some((entry) => entry.nominationId === id));
@@ -77,7 +79,7 @@ export async function prepareSubmission(deps: PrepareDeps, request: SenderReques
         kind,
         signer: { name: signer, signsAs },
         listed: awaiting.filter(({ id }) => listed.includes(id)),
-        existing: submissions.filter(({ allianceId }) => allianceId === alliance.id),
+        existing: group.existing,
       });
       if (result.outcome === "drawn") return `${pagePathname(pageContext)}/${result.id}`;
       const messages = getSubmissionMessages(language, kind).prepare;
@@ -104,15 +106,13 @@ const loadOverview = async (deps: PrepareDeps, request: SenderRequest) => {
   ]);
   const overviews = await Promise.all(
     alliances.map(async (alliance) => {
-      const [{ items, next }, own, ownSeasons, ...inherited] = await Promise.all([
+      const [{ items, next }, submissions, ownSeasons] = await Promise.all([
         loadUnsubmitted(deps, alliance.id, request),
-        deps.submissions.listByAlliance(alliance.id),
+        listOwnSubmissions(deps, alliance),
         alliance.id === nationalAllianceId ? [] : deps.registry.listSeasons(alliance.id),
-        ...alliance.predecessors.map(deps.submissions.listByAlliance),
       ]);
-      const submissions = [...own, ...inherited.flat().filter(({ kind, issue }) => kind && issue)];
       const groups = [...nationalSeasons, ...ownSeasons].flatMap((season) =>
-        groupByKind(alliance, season, items, own),
+        groupByKind(alliance, season, items, submissions),
       );
       const listSeasons = ownSeasons.filter(({ awards }) => awards.includes("COMMENDATION"));
       return { submissions, next, groups, listSeasons: listSeasons.slice(0, maxListSeasons) };
@@ -153,10 +153,11 @@ const groupByKind = (
       .filter(({ seasonId, award }) => seasonId === season.id && getSubmissionKind(award) === kind)
       .map((nomination) => ({ ...nomination, award: proposedAward(nomination) }))
       .toSorted((a, b) => compareNominees(a.nominee, b.nominee));
-    const existing = submissions.filter(
+    const alike = submissions.filter(
       (one) => one.seasonId === season.id && one.kind === kind && !one.listSource,
     );
-    const drafts = existing.filter(({ state }) => state === "drawn");
-    const isSupplement = existing.some(({ issue }) => issue !== undefined);
-    return awaiting.length === 0 ? [] : { alliance, season, kind, awaiting, drafts, isSupplement };
+    const drafts = alike.filter(({ state }) => state === "drawn");
+    const isSupplement = alike.some((one) => one.issue && one.allianceId === alliance.id);
+    const group = { alliance, season, kind, awaiting, drafts, isSupplement, existing: submissions };
+    return awaiting.length === 0 ? [] : group;
   });

@@ -1,12 +1,13 @@
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { RoleName, Seat } from "../../../schemas/registry/registry.ts";
+import type { Organisation, RoleName, Seat } from "../../../schemas/registry/registry.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { findSuccessorSeat, loadMergedAlliances } from "../../work/load-lineages.ts";
 import { resolveReviewerLink } from "../review/resolve-review-link.ts";
 import { loadReviewingSeats } from "../stages/pending-work.ts";
 import { pendingReviewsUrl } from "../stages/waiting.rules.ts";
@@ -46,24 +47,28 @@ export async function withLinkedSender(
 }
 
 /**
- * Loads the submission named in a URL for a seat of its alliance or, once it is sent, of the alliance
- * that this merged into. Throws `NotFound` for anyone else.
+ * Loads the submission named in a URL for a seat of its alliance, or of the alliance that this
+ * merged into. Throws `NotFound` for anyone else.
  */
 export async function loadOwnSubmission(
-  deps: Pick<Deps, "registry" | "submissions">,
+  deps: Pick<Deps, "clock" | "registry" | "submissions">,
   { params, seats }: Pick<SenderRequest, "params" | "seats">,
 ): Promise<{ readonly submission: ProvinceSubmission; readonly seat: SenderSeat }> {
   const id = Id.safeParse(params.id).data;
   const submission = id === undefined ? undefined : await deps.submissions.find(id);
-  const findSeatAt = (allianceId?: string) =>
-    seats.find(({ organisationId }) => organisationId === allianceId);
-  const findSuccessorSeat = async ({ allianceId }: ProvinceSubmission) => {
-    const own = await deps.registry.findOrganisations(seats.map((seat) => seat.organisationId));
-    return findSeatAt(own.find(({ predecessors }) => predecessors.includes(allianceId))?.id);
-  };
   const seat =
-    findSeatAt(submission?.allianceId) ??
-    (submission?.issue && (await findSuccessorSeat(submission)));
+    submission &&
+    (seats.find(({ organisationId }) => organisationId === submission.allianceId) ??
+      (await findSuccessorSeat(deps, seats, submission.allianceId)));
   if (!submission || !seat) throw new NotFound("The sender's alliance has no such submission");
   return { submission, seat };
+}
+
+/** Lists the submissions of an alliance, newest first, and then those of the alliances that it took over. */
+export async function listOwnSubmissions(
+  deps: Pick<Deps, "clock" | "registry" | "submissions">,
+  alliance: Organisation,
+): Promise<ProvinceSubmission[]> {
+  const alliances = [alliance, ...(await loadMergedAlliances(deps, alliance))];
+  return (await Promise.all(alliances.map(({ id }) => deps.submissions.listByAlliance(id)))).flat();
 }

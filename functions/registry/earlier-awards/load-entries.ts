@@ -7,11 +7,12 @@ import {
   selectNomineeAwards,
 } from "../../../schemas/rules/award-history.rules.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import { loadLineages, loadPastAwards } from "../../nominations/eligibility/past-awards.ts";
+import { loadPastAwards } from "../../nominations/eligibility/past-awards.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadLineages } from "../../work/load-lineages.ts";
 import { findDuplicateAward, findEntrySeat, type UnitScope } from "./earlier-award.rules.ts";
 
 type EntryDeps = Pick<Deps, "clock" | "earlierAwards" | "registry">;

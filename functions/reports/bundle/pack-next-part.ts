@@ -13,6 +13,7 @@ import { type Reply, seeOther } from "../../platform/reply.ts";
 import { type BundleFolder, listBundleFolders } from "./bundle-contents.ts";
 
 export const bundleProviders = [
+  providers.clock,
   providers.drawMinutes,
   providers.files,
   providers.hasher,

@@ -5,16 +5,18 @@ import { unitObstacles } from "../../nominations/eligibility/eligibility.rules.t
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
+import { loadMergedAlliances } from "../load-lineages.ts";
 import { type ListedWork, markCut } from "../task.rules.ts";
 import { type PersonLists, queryUnsubmitted } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
 /** Loads the newcomers and earlier awards that wait for a confirmation. */
 export async function loadRequestWork(
-  { registry, clock }: WorkDeps,
+  deps: WorkDeps,
   viewer: Viewer,
   { earlierAwards }: PersonLists,
 ): Promise<ListedWork[]> {
+  const { registry, clock } = deps;
   if (!findViewerSeat(viewer, ["desk", "reviewer"])) return [];
   const [alliances, units] = await Promise.all([
     registry.findOrganisations(organisationsOf(viewer, "reviewer")),
@@ -23,10 +25,16 @@ export async function loadRequestWork(
   const provinces = findViewerSeat(viewer, ["desk"])
     ? undefined
     : alliances.map(({ province }) => province);
-  const joins = await registry.listUnansweredJoinRequests(provinces);
+  const [joins, ...merged] = await Promise.all([
+    registry.listUnansweredJoinRequests(provinces),
+    ...alliances.map((alliance) => loadMergedAlliances(deps, alliance)),
+  ]);
+  // A unit that ended before a merger keeps the name of its former province.
   const scopeOf = (unit: Organisation) => ({
     unit,
-    allianceId: alliances.find(({ province }) => province === unit.province)?.id,
+    allianceId: alliances.find((alliance, index) =>
+      [alliance, ...(merged[index] ?? [])].some(({ province }) => province === unit.province),
+    )?.id,
   });
   const entries = earlierAwards.items.flatMap((entry) => {
     const unit = units.find(({ id }) => id === entry.organisationId);
@@ -92,6 +100,23 @@ export async function loadRegistryWork(
 
 const organisationsOf = ({ seats }: Viewer, name: RoleName): string[] =>
   seats.filter(({ role }) => role === name).map(({ organisationId }) => organisationId);
+
+/** Loads the papers of merged alliances that await an answer or a signature, as the successor's. */
+export async function loadInheritedSubmissionWork(deps: WorkDeps, viewer: Viewer): Promise<Work[]> {
+  const alliances = await deps.registry.findOrganisations(organisationsOf(viewer, "reviewer"));
+  const perAlliance = alliances.map(async (alliance) => {
+    const merged = await loadMergedAlliances(deps, alliance);
+    const lists = await Promise.all(
+      merged.map(({ id }) => deps.taskSources.listAwaitedAnswers(id)),
+    );
+    return lists
+      .flat()
+      .flatMap((one) =>
+        listWork("submission", { ...one, allianceId: alliance.id }, deps.clock.now()),
+      );
+  });
+  return (await Promise.all(perAlliance)).flat();
+}
 
 /** How long after a merger the successor may still have dossiers that its predecessors appraised. */
 const inheritedDays = 365;

@@ -24,6 +24,7 @@ import { loadDossiers } from "./load-dossiers.ts";
 import { loadEscalatedWork } from "./load-escalated.ts";
 import { loadLinkedWork } from "./load-linked-work.ts";
 import {
+  loadInheritedSubmissionWork,
   loadRegistryWork,
   loadRequestWork,
   loadUnitWork,
@@ -63,6 +64,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
     loadUnitWork(deps, viewer, lists, pendingOrganisations),
     loadRegistryWork(deps, lists),
     loadUnsubmittedWork(deps, lists),
+    loadInheritedSubmissionWork(deps, viewer),
     loadEscalatedWork(deps, lists.escalations, lists.known),
     ...lists.missed.map((missed) => loadMissedWork(deps, missed)),
   ]);

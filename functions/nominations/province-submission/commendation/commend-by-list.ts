@@ -9,7 +9,7 @@ import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther, xlsxReply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { drawAndStore, type DrawDeps } from "../draw/draw-and-store.ts";
-import type { SenderRequest } from "../sender.ts";
+import { listOwnSubmissions, type SenderRequest } from "../sender.ts";
 import { headingFields } from "../submission-forms.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
 import { checkListRows, createUnitFinder } from "./check-list.rules.ts";
@@ -110,7 +110,8 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
     : show({ lines, linesError: unprintableText(nameCharacters(result.characters), result.text) });
 }
 
-async function loadOwnSeason({ registry, submissions }: ListDeps, { query, seats }: SenderRequest) {
+async function loadOwnSeason(deps: ListDeps, { query, seats }: SenderRequest) {
+  const { registry } = deps;
   const id = Slug.safeParse(query.get("commend")).data;
   const [season, alliances] = await Promise.all([
     id === undefined ? undefined : registry.findSeason(id),
@@ -119,7 +120,7 @@ async function loadOwnSeason({ registry, submissions }: ListDeps, { query, seats
   const alliance = alliances.find((one) => one.id === season?.allianceId);
   if (!alliance || !season?.awards.includes("COMMENDATION"))
     throw new NotFound("The sender's alliance has no such season with letters of commendation");
-  return { alliance, season, existing: await submissions.listByAlliance(alliance.id) };
+  return { alliance, season, existing: await listOwnSubmissions(deps, alliance) };
 }
 
 async function readList(deps: ListDeps, { readUpload }: SenderRequest) {

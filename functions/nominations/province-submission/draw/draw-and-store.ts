@@ -45,7 +45,7 @@ type DrawInput = Pick<ProvinceSubmission, "addressee" | "date" | "kind" | "numbe
     Partial<Pick<UnsubmittedNomination, "blocResult" | "dossierVersion" | "id">>)[];
   /** The lines of a typed or uploaded list. */
   readonly listText?: string;
-  /** The alliance's submissions, newest first. */
+  /** The alliance's submissions, newest first, and those of the alliances that it took over. */
   readonly existing: readonly ProvinceSubmission[];
 };
 
@@ -79,7 +79,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     organisations,
     nominations: listed,
     earlier: ofSeason
-      .filter((one) => one.issue !== undefined && one.addressee === addressee)
+      .filter((one) => one.issue && one.allianceId === alliance.id && one.addressee === addressee)
       .toReversed()
       .map(citeSubmission),
     register: buildLegalRegister(legalChanges),
@@ -145,10 +145,16 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
   return { outcome: "drawn", id };
 }
 
-const isReplacedBy = (draft: ProvinceSubmission, { addressee, listed, listText }: DrawInput) =>
-  (draft.listSource === undefined) === (listText === undefined) &&
-  (draft.addressee === addressee ||
-    draft.entries.some(({ nominationId }) => listed.some(({ id }) => id === nominationId)));
+/** Merged alliances may each have left a draft for one addressee, on different dossiers. */
+function isReplacedBy(draft: ProvinceSubmission, input: DrawInput): boolean {
+  const { alliance, addressee, listed, listText } = input;
+  if (draft.listSource || listText !== undefined)
+    return draft.listSource !== undefined && listText !== undefined;
+  return (
+    (draft.allianceId === alliance.id && draft.addressee === addressee) ||
+    draft.entries.some(({ nominationId }) => listed.some(({ id }) => id === nominationId))
+  );
+}
 
 async function buildEntries(
   deps: DrawDeps,

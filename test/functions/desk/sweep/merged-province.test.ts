@@ -1,0 +1,137 @@
+// @module-tag full
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { applyAllianceMergers } from "../../../../functions/desk/sweep/apply-mergers.ts";
+import { createSweepSteps } from "../../../../functions/desk/sweep/sweep-steps.ts";
+import { loadOwnPeopleList } from "../../../../functions/nominations/people-list/find-people-list.ts";
+import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { aProvincialSeason } from "../../../support/a-provincial-season.ts";
+import { anId } from "../../../support/a-session.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import {
+  type SubmissionFixture,
+  submissionFixture,
+} from "../../nominations/province-submission/submission-fixture.ts";
+
+let deps: SubmissionFixture;
+beforeEach(async () => {
+  deps = await submissionFixture();
+});
+afterEach(() => deps.close());
+
+const season = aProvincialSeason().id;
+const addressee = "Chủ tịch Ủy ban nhân dân tỉnh Kon Tum";
+
+/** Merges an alliance into a new one on a day of October 2022, and lets the sweep follow. */
+async function merge(from: string, id: string, day: number) {
+  const predecessor = (await deps.registry.findOrganisation(from))!;
+  const organisations = [
+    { ...predecessor, until: `2022-10-${day - 1}` },
+    { ...predecessor, id, province: `Tỉnh ${id}`, predecessors: [from], from: `2022-10-${day}` },
+  ];
+  await deps.importRegistryFile(RegistryFile.parse({ organisations }));
+  deps.setNow(`2022-10-${day}T03:00:00.000Z`);
+  const transfer = await applyAllianceMergers(deps, createSweepSteps());
+  await transfer(await deps.nominations.findMany([anId("n", 1)]));
+}
+
+async function mergeTwice() {
+  await merge("lm-kon-tum", "lm-moi", 12);
+  await merge("lm-moi", "lm-moi-hon", 14);
+}
+
+const viewer = async (id = "lan") => ({
+  person: (await deps.registry.findPerson(id))!,
+  seats: await deps.registry.listSeatsByPerson(id, "2022-10-14"),
+});
+const listTasks = async (kind: string, id?: string) =>
+  (await loadTasks(deps, await viewer(id))).rows
+    .flatMap(({ tasks }) => tasks)
+    .flatMap((task) => (task.kind === kind ? [task.subject.id] : []));
+const send = async (id: string) => deps.request(await viewer(), id, { fields: { how: "scan" } });
+
+async function drawList(who: Parameters<typeof deps.request>[0], number: string) {
+  const heading = { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own" };
+  const fields = { ...heading, lines: "HTX Pô Kô" };
+  const { headers } = await deps.request(who, `?commend=${season}`, { fields });
+  return headers!["location"]!.split("/").at(-1)!;
+}
+
+it("lets the successor finish a list that was out for signature", async () => {
+  const id = await drawList("lan", "1");
+  await mergeTwice();
+  expect(await listTasks("unsignedList")).toEqual([id]);
+  expect(await listTasks("unsignedList", "binh")).toEqual([]);
+  await expect(deps.request("binh", id)).rejects.toMatchObject({ name: "NotFound" });
+  expect(String((await deps.request(await viewer(), "")).body)).toContain(id);
+  await deps.uploadScan(id, "submission-letter");
+  expect((await send(id)).status).toBe(303);
+  expect(await deps.submissions.listAnswers(id)).toHaveLength(1);
+  expect(await listTasks("unsignedList")).toEqual([]);
+});
+
+it("lets the successor draw that list again in its own name", async () => {
+  const old = await drawList("lan", "1");
+  await mergeTwice();
+  expect(parsePage(await deps.request(await viewer(), `?commend=${season}`)).html).toContain(
+    "HTX Pô Kô</textarea>",
+  );
+  const id = await drawList(await viewer(), "1");
+  expect((await deps.submissions.find(old))?.state).toBe("replaced");
+  expect(await listTasks("unsignedList")).toEqual([id]);
+});
+
+it("lets the successor send a drawn proposal, and asks it for the answer", async () => {
+  const nomination = await deps.saveAtDispatch({ id: anId("n", 1) });
+  const id = await deps.drawProposal("lan", nomination, { number: "1", addressee });
+  await mergeTwice();
+  const { links } = parsePage(await deps.request(await viewer(), id));
+  const redraw = links.find(({ href }) => href.includes("draft="))!.href.split("?")[1]!;
+  expect(parsePage(await deps.request(await viewer(), `?${redraw}`)).html).toContain(
+    `value="${nomination.id}" checked`,
+  );
+  expect((await send(id)).status).toBe(303);
+  expect(await listTasks("answer")).toEqual([id]);
+});
+
+it("asks the successor to confirm an award of a unit that ended before the merger", async () => {
+  const unit = (await deps.registry.findOrganisation(
+    (await viewer("hoa")).seats[0]!.organisationId,
+  ))!;
+  await deps.importRegistryFile(
+    RegistryFile.parse({ organisations: [{ ...unit, until: "2022-10-10" }] }),
+  );
+  const id = anId("e", 1);
+  await deps.earlierAwards.save({
+    id,
+    organisationId: unit.id,
+    nomineeKind: "collective",
+    nominee: unit.name,
+    award: "COMMENDATION",
+    year: 2021,
+    number: "1/QĐ",
+    date: "2021-12-01",
+    issuer: "Cơ quan mẫu",
+    files: [],
+    state: "waiting",
+    entered: { by: (await viewer("hoa")).person, at: deps.clock.now() },
+    version: 0,
+  });
+  await mergeTwice();
+  expect(await listTasks("earlierAward")).toEqual([id]);
+});
+
+it("gives an alliance's list of people to the successor's officer", async () => {
+  const list = { id: anId("l", 1), ownerId: "lm-kon-tum" };
+  const withList = { ...deps, peopleLists: { find: () => Promise.resolve(list) } as never };
+  await mergeTwice();
+  const { person, seats } = await viewer();
+  const officerOf = (organisationId: string) => ({
+    person,
+    seats: [{ ...seats[0]!, role: "officer" as const, organisationId }],
+  });
+  expect((await loadOwnPeopleList(withList, officerOf("lm-moi-hon"), list.id)).list.ownerId).toBe(
+    "lm-moi-hon",
+  );
+  await expect(loadOwnPeopleList(withList, officerOf("lm-gia-lai"), list.id)).rejects.toThrow();
+});
