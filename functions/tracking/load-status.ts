@@ -17,6 +17,7 @@ import { buildChecklist, textEditedAt } from "../nominations/dossier/checklist.r
 import { isEditable } from "../nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
 import { findSignedPledge, findPledgeObstacles } from "../campaigns/find-pledge.ts";
+import { unitObstacles } from "../nominations/eligibility/eligibility.rules.ts";
 import { extractQuestions } from "../nominations/questions/questions.rules.ts";
 import { extractAnsweredObjections } from "../nominations/dossier/objections.rules.ts";
 import { loadScoringScale } from "../nominations/scores/scoring-scale.ts";
@@ -100,6 +101,7 @@ export async function loadStatusOf(
     season,
     hasMissedSeason: state === "draft" && season.closes < toLocalDate(now),
     owner,
+    ownerEnded: isEditable(nomination) ? unitObstacles(owner, toLocalDate(now))[0] : undefined,
     pledge,
     unpledged,
     questions: extractQuestions(events),

@@ -1,6 +1,6 @@
 import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Messages for a draft whose season has closed. */
+/** Messages for a draft that can no longer be submitted. */
 export const missedSeasonMessages = defineMessages({
   vi: {
     title: (closes: string) => `Đã lỡ hạn nộp ${closes}`,
@@ -8,6 +8,7 @@ export const missedSeasonMessages = defineMessages({
     nextInProvince:
       "Đợt xét không nhận hồ sơ nữa. Hồ sơ vẫn được lưu; nếu Liên minh HTX tỉnh gia hạn đợt xét, ông/bà nộp được ngay.",
     state: "Đã hết hạn nộp",
+    unitEnded: "Hồ sơ này không nộp được nữa",
   },
   en: {
     title: (closes: string) => `The deadline of ${closes} was missed`,
@@ -15,5 +16,6 @@ export const missedSeasonMessages = defineMessages({
     nextInProvince:
       "The season no longer accepts dossiers. This one stays saved, and you can submit it if the provincial alliance extends the season.",
     state: "Deadline missed",
+    unitEnded: "This dossier can no longer be submitted",
   },
 });

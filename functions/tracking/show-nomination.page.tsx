@@ -37,7 +37,7 @@ export const ShowNominationPage = (view: NominationView) => {
   const messages = nominationMessages[language];
   const noticeMessages = { ...messages.said, ...freezeMessages[language].said };
   const isReturned = nomination.state === "returned";
-  const editable = nomination.state === "draft" || isReturned;
+  const hasTasks = is.owner && !view.ownerEnded && (nomination.state === "draft" || isReturned);
   return (
     <Layout title={nomination.nominee.name} width="board">
       {notice && (
@@ -64,7 +64,7 @@ export const ShowNominationPage = (view: NominationView) => {
       )}
       <FrozenNotice {...view} />
       {is.owner && <UnlistedNotice unit={view.owner} />}
-      {is.owner && <UnpledgedNotice obstacles={view.unpledged} canRegister={!is.writer} hasDraft />}
+      {hasTasks && <UnpledgedNotice obstacles={view.unpledged} canRegister={!is.writer} hasDraft />}
       <OpenQuestionNotice {...view} />
       <div class="card">
         {!award && (
@@ -72,15 +72,15 @@ export const ShowNominationPage = (view: NominationView) => {
             class={`status ${isReturned ? "is-returned" : view.trace?.stall ? "is-stalled" : ""}`}
           >
             <StatusSummary {...view} />
-            {is.owner && isReturned && <DossierTasks {...view} />}
+            {hasTasks && isReturned && <DossierTasks {...view} />}
           </div>
         )}
         <DossierTrack {...view} />
       </div>
       <div class="dossier">
         <div>
-          {is.owner && nomination.state === "draft" && <DossierTasks {...view} />}
-          {is.owner && editable && <FactConfirmationSection {...view} />}
+          {hasTasks && !isReturned && <DossierTasks {...view} />}
+          {hasTasks && <FactConfirmationSection {...view} />}
           <SummaryCard
             merit={nomination.merit}
             scores={nomination.scoreSheet}
@@ -88,7 +88,7 @@ export const ShowNominationPage = (view: NominationView) => {
           />
           <DocumentsCard {...view} />
           <div class="card">
-            {is.owner && isReturned && <DossierTasksFold {...view} />}
+            {hasTasks && isReturned && <DossierTasksFold {...view} />}
             <NominationFacts {...view} />
             <QuestionsSection {...view} />
             <SubmittedVersions {...view} />

@@ -17,12 +17,20 @@ import {
   nominationMessages,
 } from "../nominations/dossier/nomination.messages.ts";
 import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
+import { formatObstacle } from "../nominations/eligibility/start.messages.ts";
 import { Fold } from "../platform/components/fold.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
 import { DispatchActions, Proposed } from "./dispatch.page.tsx";
 
 /** Renders a nomination's status: its state, holder, due date and next stage. */
 export const StatusSummary = (view: NominationView) => {
+  const { language } = usePageContext();
+  if (view.ownerEnded)
+    return (
+      <Notice kind="warning" title={missedSeasonMessages[language].unitEnded}>
+        <p>{formatObstacle(view.ownerEnded, language)}</p>
+      </Notice>
+    );
   switch (view.nomination.state) {
     case "draft":
       return <Draft {...view} />;

@@ -27,6 +27,8 @@ export type NominationStatus = {
   readonly owner: Organisation;
   /** The owner's pledge for the year. */
   readonly pledge: Pledge | undefined;
+  /** Set if it can no longer be submitted, because its unit has merged or was dissolved. */
+  readonly ownerEnded: NominationObstacle | undefined;
   /** Why a draft is waiting for a pledge; empty if none is needed. */
   readonly unpledged: readonly NominationObstacle[];
   /** Questions to the nominating unit. */

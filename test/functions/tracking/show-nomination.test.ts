@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { requiredFlagSlots } from "../../support/a-nomination.ts";
 import { freezeAsDesk } from "../../support/freezing.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
@@ -58,6 +58,17 @@ describe("the page of a nomination", () => {
     expect(page.headings.join()).toContain("trả lại để bổ sung. Cần sửa 1 chỗ");
     const continueLink = page.links.find(({ text }) => text === "Làm tiếp");
     expect(continueLink?.href).toBe(`/nominations/${id}/files#minutes`);
+  });
+
+  it("does not ask a unit that has merged to submit its draft", async () => {
+    const { ask, fill, registry } = await officerRoutes({ achievements: "Tăng 20 %" });
+    await fill(id, ...requiredFlagSlots);
+    const unit = (await registry.findOrganisation("htx-po-ko"))!;
+    vi.spyOn(registry, "findOrganisation").mockResolvedValue({ ...unit, until: "2022-10-01" });
+    const { text, links } = await ask("show");
+    expect(text).toContain("chỉ hoạt động đến");
+    expect(text).not.toContain("có thể nộp");
+    expect(links.map(({ href }) => href)).not.toContain(`/nominations/${id}/submit`);
   });
 
   it("calls the deadline of a complete, unsubmitted dossier missed once it has passed", async () => {
