@@ -13,7 +13,7 @@ import {
   PositiveInt,
   Slug,
 } from "../primitives.ts";
-import { CertificateClaims, SubmissionKind } from "./submission-reference.ts";
+import { CertificateClaims, SubmissionCitation, SubmissionKind } from "./submission-reference.ts";
 
 /** Keeps the record below DynamoDB's item size. Further dossiers go into a supplement. */
 export const maxSubmissionEntries = 400;
@@ -49,6 +49,8 @@ const SubmissionEntry = z.object({
   award: AwardCodeSchema.optional(),
   nominee: Nominee.pick({ kind: true, organisationId: true, namesake: true }).optional(),
   warnings: z.array(LegalWarning).optional(),
+  /** Another decision that commended this name for the same year, as known at the drawing. */
+  alsoIn: SubmissionCitation.optional(),
 });
 export type SubmissionEntry = z.infer<typeof SubmissionEntry>;
 

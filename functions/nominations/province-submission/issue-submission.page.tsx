@@ -1,6 +1,7 @@
 import { isStateAward } from "../../../schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
@@ -69,6 +70,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <Summary {...props} />
       <LegalWarnings {...props} />
+      <RepeatedNames {...props} />
       <h2>{messages.download}</h2>
       <p>{messages.downloadLead}</p>
       <p>
@@ -104,6 +106,23 @@ function redrawUrl({ submission }: SubmissionProps): string {
     : { alliance: allianceId, season: seasonId, ...(kind && { kind }), draft: id };
   return `${listUrlOf(pageContext)}?${new URLSearchParams(query).toString()}`;
 }
+
+const RepeatedNames = ({ submission }: SubmissionProps) => {
+  const { repeated } = answerMessages[usePageContext().language];
+  const lines = submission.entries.flatMap(({ name, alsoIn }) =>
+    alsoIn ? repeated.line(name, alsoIn.number, formatShortDate(alsoIn.date)) : [],
+  );
+  return lines.length === 0 ? null : (
+    <Notice kind="warning" title={repeated.title}>
+      <ul>
+        {lines.map((line) => (
+          <li>{line}</li>
+        ))}
+      </ul>
+      <p>{repeated.next}</p>
+    </Notice>
+  );
+};
 
 const LegalWarnings = ({ submission, files }: SubmissionProps) => {
   const { language } = usePageContext();

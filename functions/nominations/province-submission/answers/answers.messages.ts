@@ -49,6 +49,12 @@ export const answerMessages = defineMessages({
     notTicked: (name: string) => `Xin đánh dấu “${name}” là được khen thưởng, hoặc bỏ chọn ở đây`,
     consequence: "Xin đối chiếu kỹ: hệ thống báo kết quả cho từng đơn vị.",
     act: "Ghi nhận trả lời",
+    repeated: {
+      title: "Có tên trùng với một quyết định giấy khen khác cùng năm",
+      line: (name: string, number: string, date: string) =>
+        `${name}: đã có tên trong quyết định số ${number} ngày ${date}.`,
+      next: "Nếu là cùng một thành tích, xin soạn lại và bỏ tên đó trước khi trình ký. Nếu là thành tích khác hoặc người khác, ông/bà vẫn gửi được quyết định.",
+    },
     warningsTitle: "Xin kiểm tra điều kiện trước khi trình",
     warningsLead:
       "Hệ thống chỉ biết những khen thưởng đã được ghi nhận, và Luật còn có căn cứ khác. Ông/bà vẫn gửi được tờ trình.",
@@ -112,6 +118,11 @@ export const answerMessages = defineMessages({
     notTicked: (name) => `Tick “${name}” as granted, or clear this choice`,
     consequence: "Compare carefully: each unit is told its result.",
     act: "Record the answer",
+    repeated: {
+      title: "Another commendation decision of this year has the same names",
+      line: (name, number, date) => `${name}: also in decision ${number} of ${date}.`,
+      next: "If it is the same merit, draw the decision again without the name before it is signed. If it is another merit or another person, you can still send it.",
+    },
     warningsTitle: "Check the conditions before sending",
     warningsLead:
       "The system knows only the recorded awards, and the Law has other grounds too. You can still send the submission.",

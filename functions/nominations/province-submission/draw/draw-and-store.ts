@@ -20,6 +20,7 @@ import { citeSubmission } from "../province-submission.rules.ts";
 import { loadAwardsByUnit } from "../../eligibility/past-awards.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";
+import { markRepeatedNames } from "./repeated-names.rules.ts";
 import {
   buildSubmissionDocument,
   formatIssuerName,
@@ -60,10 +61,16 @@ type DrawResult =
  */
 export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<DrawResult> {
   const { submissions, hasher, registry } = deps;
-  const { alliance, season, listed, existing, listText, kind, addressee, number, date } = input;
+  const { alliance, season, listed, listText, kind, addressee, number, date } = input;
   if (await submissions.isNumberTaken({ allianceId: alliance.id, kind, date, number }))
     return { outcome: "number-taken" };
   const signer = { ...input.signer, name: withoutAcademicTitles(input.signer.name) };
+  // The list may lag, and show a paper that was just sent as a draft.
+  const existing = await Promise.all(
+    input.existing.map(async (one) =>
+      one.state === "drawn" ? ((await submissions.find(one.id)) ?? one) : one,
+    ),
+  );
   const ofSeason = existing.filter((one) => one.seasonId === season.id && one.kind === kind);
   const [organisations, legalChanges] = await Promise.all([
     registry.findOrganisations([...new Set(listed.map(({ nominee }) => nominee.organisationId))]),
@@ -89,9 +96,16 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
   const [unprintable] = findUnprintableTexts(document);
   if (unprintable) return { outcome: "unprintable", ...unprintable };
 
-  const entries = await buildEntries(deps, input, organisations);
-  const contentHash = hasher(canonicalJson({ document, entries }));
   const replaced = ofSeason.filter((one) => one.state === "drawn" && isReplacedBy(one, input));
+  const otherDecisions = (kind === "decision" ? existing : []).filter(
+    (one) =>
+      one.kind === kind &&
+      one.year === season.year &&
+      one.state !== "replaced" &&
+      !replaced.includes(one),
+  );
+  const entries = markRepeatedNames(await buildEntries(deps, input, organisations), otherDecisions);
+  const contentHash = hasher(canonicalJson({ document, entries }));
   const same = replaced.find((one) => one.contentHash === contentHash);
   if (same) return { outcome: "drawn", id: same.id };
   const id = `t-${hasher(`${contentHash} ${replaced[0]?.id ?? ""}`).slice(0, 16)}`;

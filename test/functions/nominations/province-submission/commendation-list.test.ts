@@ -135,3 +135,22 @@ it("keeps the latest drawn list on the reviewer's home page until it is signed",
   await deps.request("lan", id, { fields: { how: "scan" } });
   expect(await listTasks("lan")).toEqual([]);
 });
+
+it("warns of a name that another decision of the year has, but not of the draft that it replaces", async () => {
+  const draw = async (number: string, lines: string) => {
+    const { headers } = await deps.request("lan", `?commend=${aProvincialSeason().id}`, {
+      fields: { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own", lines },
+    });
+    const id = headers!["location"]!.split("/").at(-1)!;
+    return { id, text: parsePage(await deps.request("lan", id)).text };
+  };
+  const warning = "đã có tên trong quyết định số 07/QĐ";
+  await draw("7", "Lê An; HTX Pô Kô; Kế toán");
+  const first = await draw("7", "Lê An; HTX Pô Kô; Kế toán; Tốt");
+  expect(first.text).not.toContain(warning);
+  await deps.uploadScan(first.id, "submission-letter");
+  await deps.request("lan", first.id, { fields: { how: "scan" } });
+  const { text } = await draw("8", "Lê Bảy; HTX Pô Kô; Thủ kho\nlê an; HTX Pô Kô; Kế toán");
+  expect(text.toLowerCase()).toContain(`lê an: ${warning}`.toLowerCase());
+  expect(text).not.toContain(`Lê Bảy: ${warning}`);
+});

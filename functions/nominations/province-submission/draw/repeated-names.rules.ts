@@ -1,0 +1,24 @@
+import type {
+  ProvinceSubmission,
+  SubmissionEntry,
+} from "../../../../schemas/submissions/province-submission.ts";
+import { normalisePersonName } from "../../../../schemas/values/normalise-text.ts";
+import { citeSubmission } from "../province-submission.rules.ts";
+
+/** Each list marks its own namesakes, so the marks of two lists cannot be compared. */
+const toKey = ({ name, nominee }: SubmissionEntry): string =>
+  `${nominee?.organisationId} ${nominee?.kind === "individual" ? normalisePersonName(name) : ""}`;
+
+/** Marks the entries that one of the other decisions lists too. A second merit may be meant. */
+export function markRepeatedNames(
+  entries: readonly SubmissionEntry[],
+  decisions: readonly ProvinceSubmission[],
+): SubmissionEntry[] {
+  const listedIn = new Map(
+    decisions.flatMap((decision) => decision.entries.map((entry) => [toKey(entry), decision])),
+  );
+  return entries.map((entry) => {
+    const decision = listedIn.get(toKey(entry));
+    return decision ? { ...entry, alsoIn: citeSubmission(decision) } : entry;
+  });
+}
