@@ -47,6 +47,7 @@ export const migrations = [
   { name: "index-emails", to: 5, scope: "table" },
   { name: "index-links", to: 6, scope: "table" },
   { name: "tie-accounts", to: 6, scope: "table" },
+  { name: "list-cluster-years", to: 6, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

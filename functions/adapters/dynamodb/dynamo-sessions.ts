@@ -5,6 +5,7 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { SessionStore } from "../../ports/votes/sessions.ts";
+import { buildClusterYearWrite, findClusterYear } from "./ballots/cluster-years.ts";
 import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
@@ -84,6 +85,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
           put: { ...key, ...bodySessions, sessionIds, version: version + 1 },
           when: bodySessions ? { version } : "absent",
         },
+        ...(snapshot.clusterYear ? [buildClusterYearWrite(snapshot.clusterYear, seasonId)] : []),
       ];
       // Only as many nominations are checked as fit in the transaction. A concurrent change to a
       // later one counts as made just after the opening.
@@ -122,6 +124,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
       return heads.filter(isSessionUnfinished);
     },
 
+    findClusterYear: (clusterId, year) => findClusterYear(table, clusterId, year),
     ...createMeetingMethods(table),
     listBySeason,
     listPageBySeason: (seasonId, limit, cursor) =>

@@ -5,13 +5,27 @@ import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import type { Page } from "../paging.ts";
 
+/** The seasons of a year in which a cluster or bloc has opened a vote or sent a meeting's result. */
+export type ClusterYear = {
+  readonly clusterId: string;
+  readonly year: number;
+  readonly seasonIds: readonly string[];
+  /** Rises with each opening, so that two seasons cannot offer the same places at once. */
+  readonly version: number;
+};
+
+/** What a voting body had opened when its free places were counted. */
+export type Openings = {
+  /** The number of sessions that the voting body had opened in the season. */
+  readonly openings: number;
+  readonly clusterYear?: ClusterYear | undefined;
+};
+
 /**
  * The state that a new session is based on, as it was read. Used as an optimistic lock when opening
  * the session.
  */
-type SessionOpeningSnapshot = {
-  /** The number of sessions that the voting body had opened in the season. */
-  readonly openings: number;
+type SessionOpeningSnapshot = Openings & {
   readonly nominations: readonly Pick<Nomination, "id" | "version">[];
 };
 
@@ -40,17 +54,19 @@ export type SessionStore = {
     readonly meetings: BlocMeeting[];
     readonly openings: number;
   }>;
+  /** Strongly consistent. Version 0 if the cluster has opened nothing in that year. */
+  readonly findClusterYear: (clusterId: string, year: number) => Promise<ClusterYear>;
   readonly findMeeting: (id: Id) => Promise<BlocMeeting | undefined>;
   readonly listMeetings: (seasonId: string) => Promise<BlocMeeting[]>;
   /** Lists every upload of a meeting's minutes, including refused and removed ones, oldest first. */
   readonly listMeetingFiles: (id: Id) => Promise<DossierFile[]>;
   /**
-   * Saves a meeting record and any changed files. With `openings` it counts as an opening of its
+   * Saves a meeting record and any changed files. With `opened` it counts as an opening of its
    * bloc, so that no session starts at the same moment. Throws `StaleWrite` on a conflict.
    */
   readonly saveMeeting: (
     meeting: BlocMeeting,
-    related?: { readonly files?: readonly DossierFile[]; readonly openings?: number },
+    related?: { readonly files?: readonly DossierFile[]; readonly opened?: Openings },
   ) => Promise<BlocMeeting>;
   /** Lists summaries of the given bodies' sessions whose nominees still await the outcome. */
   readonly listInProgress: (

@@ -181,7 +181,7 @@ async function send(
   }
   return deps.sessions.saveMeeting(
     { ...meeting, state: "waiting", authorIds, sent },
-    { openings: choices.openings },
+    { opened: choices },
   );
 }
 

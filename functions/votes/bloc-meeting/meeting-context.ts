@@ -31,7 +31,7 @@ export async function loadBlocInSeason(
 export async function loadMeetingChoices(
   deps: Pick<Deps, "clock" | "nominations" | "sessions">,
   { season, bloc }: BlocInSeason,
-): Promise<MeetingChoices & Pick<WaitingListWithHistory, "meetings" | "openings">> {
+): Promise<MeetingChoices & Pick<WaitingListWithHistory, "clusterYear" | "meetings" | "openings">> {
   const waiting = await loadWaitingListWithHistory(deps, season, {
     kind: "cluster",
     cluster: bloc,
@@ -48,10 +48,11 @@ export async function loadMeetingChoices(
         award,
       }))
       .toSorted((a, b) => compareUnitNames(a.name, b.name)),
-    places: remainingBlocPlaces(season, waiting),
+    places: remainingBlocPlaces(season, waiting.ofYear),
     today: toLocalDate(deps.clock.now()),
     meetings: waiting.meetings,
     openings: waiting.openings,
+    clusterYear: waiting.clusterYear,
   };
 }
 

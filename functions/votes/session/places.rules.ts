@@ -9,13 +9,13 @@ import {
   withPlaceKinds,
 } from "../../../schemas/rules/votes/rounds.rules.ts";
 
-/** The inputs that limit a cluster's flags in one season. */
+/** The inputs that limit a cluster's flags in one year. */
 type FlagQuota = {
   readonly seasonPlaces: number;
   readonly byKind: PlacesByKind | undefined;
   /** The cluster's member alliances. */
   readonly allianceIds: readonly string[];
-  /** The cluster's other sessions in the season. */
+  /** The cluster's other sessions in the year. */
   readonly earlier: readonly Session[];
 };
 
@@ -67,15 +67,17 @@ const countPlacesTaken = (
   ).length;
 };
 
+export type PlaceHolders = {
+  readonly earlier: readonly Session[];
+  readonly meetings: readonly BlocMeeting[];
+};
+
 export type BlocPlaces = { readonly flags: number; readonly merits: number };
 
 /** Returns a bloc's free places, without those that its other sessions and meetings hold or gave. */
 export function remainingBlocPlaces(
   { flagsPerCluster, meritsPerCluster = 0 }: Season,
-  {
-    earlier,
-    meetings,
-  }: { readonly earlier: readonly Session[]; readonly meetings: readonly BlocMeeting[] },
+  { earlier, meetings }: PlaceHolders,
 ): BlocPlaces {
   const takers = [
     ...earlier.flatMap(listPlaceTakers),

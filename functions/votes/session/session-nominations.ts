@@ -9,8 +9,10 @@ import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
 import type { Candidate, Session } from "../../../schemas/votes/session.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { Openings } from "../../ports/votes/sessions.ts";
 import { roundCandidates, isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { blocVoteMessages } from "./bloc-votes.messages.ts";
+import type { PlaceHolders } from "./places.rules.ts";
 import { voteStageForBody, type SessionBody } from "./session-body.rules.ts";
 
 export type WaitingList = {
@@ -25,13 +27,14 @@ export type WaitingList = {
 /**
  * The nominations waiting for a body's vote, plus the session history needed to open a new session.
  */
-export type WaitingListWithHistory = WaitingList & {
-  /** The body's sessions in the season, except announced ones that had no flag places. */
-  readonly earlier: readonly Session[];
-  readonly meetings: readonly BlocMeeting[];
-  /** How many sessions the body had opened in the season at the time of reading. */
-  readonly openings: number;
-};
+export type WaitingListWithHistory = WaitingList &
+  Openings & {
+    /** The body's sessions in the season, except announced ones that had no flag places. */
+    readonly earlier: readonly Session[];
+    readonly meetings: readonly BlocMeeting[];
+    /** The same for all seasons of the year, which share a cluster's places. */
+    readonly ofYear: PlaceHolders;
+  };
 
 type ListingDeps = Pick<Deps, "nominations" | "sessions">;
 
@@ -65,15 +68,33 @@ export async function loadWaitingListWithHistory(
   season: Season,
   body: SessionBody,
 ): Promise<WaitingListWithHistory> {
-  const bodySessions = deps.sessions.listByBody(
-    bodyKey(season, body),
-    ({ state, flagPlaces }) => state !== "announced" || flagPlaces !== undefined,
-  );
-  const [listing, { sessions: earlier, meetings, openings }] = await Promise.all([
+  const listInSeason = (seasonId: string) =>
+    deps.sessions.listByBody(
+      { ...bodyKey(season, body), seasonId },
+      ({ state, flagPlaces }) => state !== "announced" || flagPlaces !== undefined,
+    );
+  const bodySessions = listInSeason(season.id);
+  const [listing, own, clusterYear] = await Promise.all([
     buildWaitingList(deps, season, body, bodySessions),
     bodySessions,
+    body.kind === "cluster"
+      ? deps.sessions.findClusterYear(body.cluster.id, season.year)
+      : undefined,
   ]);
-  return { ...listing, earlier, meetings, openings };
+  // Read after `clusterYear`, whose version then covers them.
+  const otherIds = clusterYear?.seasonIds.filter((id) => id !== season.id) ?? [];
+  const all = [own, ...(await Promise.all(otherIds.map(listInSeason)))];
+  return {
+    ...listing,
+    earlier: own.sessions,
+    meetings: own.meetings,
+    openings: own.openings,
+    clusterYear,
+    ofYear: {
+      earlier: all.flatMap(({ sessions }) => sessions),
+      meetings: all.flatMap(({ meetings }) => meetings),
+    },
+  };
 }
 
 /** Loads the clusters whose vote the desk may open, because their leader has stayed silent. */

@@ -5,6 +5,7 @@ import { type ItemKey, keys } from "../keys.ts";
 import { BodySessionsRow } from "../session-items.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import { buildClusterYearWrite } from "./cluster-years.ts";
 
 export const meetingKey = (id: string): ItemKey => ({ PK: `BLOC-MEETING#${id}`, SK: "MEETING" });
 const fileKey = (id: string, fileId: string): ItemKey => ({
@@ -25,7 +26,7 @@ export const createMeetingMethods = (
     const files = await table.queryAll(DossierFile, { partition, prefix });
     return files.toSorted((a, b) => a.receivedAt.localeCompare(b.receivedAt));
   },
-  saveMeeting: async (meeting, { files = [], openings } = {}) => {
+  saveMeeting: async (meeting, { files = [], opened } = {}) => {
     const { id, seasonId, date, version } = meeting;
     const saved = { ...meeting, version: version + 1 };
     await table.write([
@@ -39,7 +40,8 @@ export const createMeetingMethods = (
         when: version === 0 ? "absent" : { version },
       },
       ...files.map((file) => ({ put: { ...fileKey(id, file.id), ...file } })),
-      ...(openings === undefined ? [] : [await buildOpeningWrite(table, meeting, openings)]),
+      ...(opened ? [await buildOpeningWrite(table, meeting, opened.openings)] : []),
+      ...(opened?.clusterYear ? [buildClusterYearWrite(opened.clusterYear, seasonId)] : []),
     ]);
     return saved;
   },

@@ -9,6 +9,7 @@ import type { DataFormatStore, MigrationOptions } from "../../../ports/migration
 import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
 import { indexUnsubmitted } from "./index-unsubmitted.ts";
+import { listClusterYears } from "./list-cluster-years.ts";
 import {
   beginSeatLog,
   indexEvents,
@@ -41,6 +42,7 @@ const implementations: Readonly<
   "index-emails": indexEmails,
   "index-links": indexLinks,
   "tie-accounts": tieAccounts,
+  "list-cluster-years": listClusterYears,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

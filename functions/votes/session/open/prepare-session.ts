@@ -219,7 +219,7 @@ const withFlagPlaces = (
   const flag = candidates.find(hasLimitedPlaces);
   if (body.kind === "council" || !flag) return { candidates };
   if (season.allianceId !== undefined) {
-    const { flags, merits } = remainingBlocPlaces(season, waiting);
+    const { flags, merits } = remainingBlocPlaces(season, waiting.ofYear);
     return { candidates, flagPlaces: flags, ...(merits > 0 && { meritPlaces: merits }) };
   }
   const allianceIds = body.cluster.members;
@@ -227,7 +227,7 @@ const withFlagPlaces = (
     seasonPlaces: season.flagsPerCluster,
     byKind: rules[flag.award]?.placesByKind,
     allianceIds,
-    earlier: waiting.earlier,
+    earlier: waiting.ofYear.earlier,
   });
   return {
     ...places,

@@ -1,0 +1,88 @@
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { listClusterYears } from "../../../../functions/adapters/dynamodb/migrations/list-cluster-years.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { loadMeetingChoices } from "../../../../functions/votes/bloc-meeting/meeting-context.ts";
+import { openSessionRoute } from "../../../../functions/votes/session/open/open-session.ts";
+import { localConfig } from "../../../../infra/local/host/local-config.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { stageRecordFor } from "../../../support/a-nomination.ts";
+import { anId } from "../../../support/a-session.ts";
+import {
+  aBloc,
+  blocFixture,
+  type BlocFixture,
+  blocSeason,
+  range,
+} from "../../../support/bloc-fixture.ts";
+import { scanFromStart } from "../../../support/scan-from-start.ts";
+
+const bloc = aBloc(1, range(1, 6));
+const second = { ...blocSeason, id: "lm-kon-tum-2022-b", name: "Đợt xét của tỉnh cũ" };
+
+let deps: BlocFixture;
+beforeEach(async () => {
+  deps = await blocFixture({ blocs: [bloc] });
+  await deps.importRegistryFile(RegistryFile.parse({ seasons: [second] }));
+  for (const unit of range(1, 3)) await deps.nominate(unit);
+  const { id: _id, ...model } = await deps.findNomination(3);
+  for (const unit of range(4, 6)) {
+    const ownerId = `mau-${unit}`;
+    const nominee = { ...model.nominee, organisationId: ownerId };
+    const after = {
+      ...model,
+      id: anId("n", unit),
+      seasonId: second.id,
+      ownerId,
+      nominee,
+      version: 0,
+    };
+    await deps.nominations.save({ after, events: [], stage: stageRecordFor(after, "vote") });
+  }
+});
+afterEach(() => deps.close());
+
+function openInSecondSeason() {
+  const id = anId("s", 2);
+  const fields = new URLSearchParams({
+    id,
+    step: "open",
+    title: "Bình xét",
+    date: "16/10/2022",
+    time: "17:00",
+  });
+  for (const unit of range(4, 6)) fields.append("nominations", anId("n", unit));
+  const path = deps.openPath.replace(blocSeason.id, second.id);
+  return openSessionRoute(deps, deps.request("can-bo-1", path, fields));
+}
+
+it("leaves a bloc's second season only the places that the first has not taken", async () => {
+  await deps.openVote("can-bo-1", range(1, 3));
+  const { places } = await loadMeetingChoices(deps, { season: second, bloc });
+  expect(places).toEqual({ flags: 0, merits: 1 });
+  await openInSecondSeason();
+  expect(await deps.sessions.find(anId("s", 2))).toMatchObject({ flagPlaces: 0, meritPlaces: 1 });
+});
+
+it("offers the flags once when two seasons open a vote at the same moment", async () => {
+  await Promise.all([deps.openVote("can-bo-1", range(1, 3)), openInSecondSeason()]);
+  const sessions = await Promise.all([1, 2].map((number) => deps.sessions.find(anId("s", number))));
+  expect(sessions.map((one) => one?.flagPlaces).toSorted()).toEqual([0, 2]);
+});
+
+it("counts a vote that was opened in data format 5", async () => {
+  await deps.openVote("can-bo-1", range(1, 3));
+  const table = dynamoWorkTable(localConfig.tables.work);
+  await table.write([{ remove: { PK: `CLUSTER-YEAR#${bloc.id}`, SK: "OPENED#2022" } }]);
+  const loadFlags = async () =>
+    (await loadMeetingChoices(deps, { season: second, bloc })).places.flags;
+  expect(await loadFlags()).toBe(2);
+  await listClusterYears({ table, scanner: scanFromStart() });
+  expect(await loadFlags()).toBe(0);
+});
+
+it("counts no merged unit among the members who must attend a meeting", async () => {
+  const unit = await deps.registry.findOrganisation("mau-6");
+  const organisations = [{ ...unit, until: "2022-10-01" }];
+  await deps.importRegistryFile(RegistryFile.parse({ organisations }));
+  expect((await loadMeetingChoices(deps, { season: blocSeason, bloc })).members).toBe(5);
+});
