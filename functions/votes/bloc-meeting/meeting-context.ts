@@ -1,6 +1,6 @@
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
 import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
@@ -29,16 +29,18 @@ export async function loadBlocInSeason(
 }
 
 export async function loadMeetingChoices(
-  deps: Pick<Deps, "clock" | "nominations" | "sessions">,
+  deps: Pick<Deps, "clock" | "nominations" | "registry" | "sessions">,
   { season, bloc }: BlocInSeason,
 ): Promise<MeetingChoices & Pick<WaitingListWithHistory, "clusterYear" | "meetings" | "openings">> {
-  const waiting = await loadWaitingListWithHistory(deps, season, {
-    kind: "cluster",
-    cluster: bloc,
-  });
+  const today = toLocalDate(deps.clock.now());
+  const [waiting, units] = await Promise.all([
+    loadWaitingListWithHistory(deps, season, { kind: "cluster", cluster: bloc }),
+    deps.registry.findOrganisations(bloc.members),
+  ]);
   return {
     season,
-    members: bloc.members.length,
+    // As on a ballot, a unit that has merged or was dissolved is no longer a member.
+    members: units.filter((unit) => isInForce(unit, today)).length,
     nominees: waiting.nominations
       .filter((one) => !isFrozen(one))
       .map(({ id, visit, nominee, award }) => ({
@@ -49,7 +51,7 @@ export async function loadMeetingChoices(
       }))
       .toSorted((a, b) => compareUnitNames(a.name, b.name)),
     places: remainingBlocPlaces(season, waiting.ofYear),
-    today: toLocalDate(deps.clock.now()),
+    today,
     meetings: waiting.meetings,
     openings: waiting.openings,
     clusterYear: waiting.clusterYear,
