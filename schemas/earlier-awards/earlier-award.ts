@@ -29,7 +29,7 @@ export const EarlierAward = z.object({
   state: z.enum(["draft", "waiting", "confirmed", "refused", "withdrawn"]),
   /**
    * Set if it was recorded with a submission's answer. The entries of one answer are confirmed
-   * together, so only the first asks for a confirmation.
+   * together, so only one asks for a confirmation. When it stops waiting, the next becomes `isFirst`.
    */
   source: z.object({ submissionId: Id, answerId: Id, isFirst: z.boolean() }).optional(),
   entered: Act,

@@ -4,6 +4,7 @@ import { DossierFile } from "../files/dossier.ts";
 import { Actor } from "../nominations/event.ts";
 import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
+import type { ProvinceSubmission } from "./province-submission.ts";
 
 const Outcome = z.object({
   /** The index in the submission's `entries`. */
@@ -32,6 +33,17 @@ export const SubmissionAnswer = z.object({
   state: z.enum(["recording", "recorded"]),
 });
 export type SubmissionAnswer = z.infer<typeof SubmissionAnswer>;
+
+/** Lists the earlier awards that an answer creates, each with its nomination if it has one. */
+export const listGrantedEntries = (
+  { entries }: Pick<ProvinceSubmission, "entries">,
+  { outcomes }: SubmissionAnswer,
+): { id: Id; organisationId: string; nominationId: Id | undefined }[] =>
+  outcomes.flatMap(({ entry, granted }) => {
+    const { nominee, nominationId } = entries[entry] ?? {};
+    if (!granted || !nominee) return [];
+    return { id: granted.earlierAwardId, organisationId: nominee.organisationId, nominationId };
+  });
 
 /**
  * What a home page shows of a sent proposal that has unanswered entries, or of a decision that was

@@ -24,7 +24,11 @@ export async function attachPastAwards(
 ): Promise<Candidate[]> {
   const [histories, waiting] = await Promise.all([
     loadAwardHistories(deps, candidates),
-    deps.earlierAwards.listByState("waiting"),
+    // The queue of waiting entries has only one of each answer. These reads are the histories' own.
+    mapInBatches(
+      [...new Set(candidates.map(({ organisationId }) => organisationId))],
+      deps.earlierAwards.listByOrganisation,
+    ).then((entries) => entries.flat().filter(({ state }) => state === "waiting")),
   ]);
   const texts = new Map(nominations.map(({ id, earlierAwards }) => [id, earlierAwards]));
   return candidates.map((candidate) => {

@@ -17,7 +17,10 @@ export type EarlierAwardStore = {
   readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Promise<EarlierAward[]>;
   /**
    * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log
-   * in the same transaction. Throws `StaleWrite` on a conflict.
+   * in the same transaction, which also saves `nextInLine`. Throws `StaleWrite` on a conflict.
    */
-  readonly save: (entry: EarlierAward, logged?: SeatChangeContext) => Promise<void>;
+  readonly save: (
+    entry: EarlierAward,
+    logged?: SeatChangeContext & { readonly nextInLine?: EarlierAward | undefined },
+  ) => Promise<void>;
 };

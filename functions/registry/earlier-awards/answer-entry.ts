@@ -17,7 +17,7 @@ import {
   summariseEntry,
   type UnitScope,
 } from "./earlier-award.rules.ts";
-import { confirmOthersOfAnswer, loadGrantedTogether } from "./confirm-together.ts";
+import { confirmOthersOfAnswer, findNextInLine, loadWaitingTogether } from "./confirm-together.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
@@ -55,7 +55,7 @@ export function answerEntry(
     const path = routes.earlierAward(entry.id);
     const actions = listEntryActions(viewer, scope, entry);
     const definition = reasonForm(pageContext.language);
-    const together = await loadGrantedTogether(deps, entry);
+    const together = await loadWaitingTogether(deps, entry);
     const props = {
       entry,
       unit: scope.unit,
@@ -84,7 +84,7 @@ export function answerEntry(
       return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
     if (action === "send" && listScanPages(entry).length === 0)
       return seeOther(`${path}?said=no-scan`);
-    // This entry stands for the others in the list of waiting work, so it is confirmed last.
+    // This entry's page offers to confirm the rest, so it is confirmed last.
     if (
       action === "confirm" &&
       form.get("together") === "yes" &&
@@ -116,6 +116,7 @@ export function answerEntry(
         ...posted?.values,
       },
       mails,
+      nextInLine: await findNextInLine(deps, entry),
       precondition: async () => {
         if (await isDuplicate())
           throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);

@@ -1,5 +1,5 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { SubmissionAnswer } from "../../../schemas/submissions/submission-answer.ts";
+import { listGrantedEntries } from "../../../schemas/submissions/submission-answer.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
@@ -17,13 +17,29 @@ const maxConfirmedAtOnce = 50;
 /** Each confirmation reads its unit's whole history, and a request has 28 seconds. */
 const budgetSeconds = 10;
 
-/** Loads the granted outcomes of the answer that an entry was recorded with. */
-export async function loadGrantedTogether(
-  { submissions }: Pick<Deps, "submissions">,
+/** Loads the entries that still wait of the answer that an entry was recorded with, in its order. */
+export async function loadWaitingTogether(
+  { earlierAwards, submissions }: Pick<Deps, "earlierAwards" | "submissions">,
   { source }: EarlierAward,
-): Promise<SubmissionAnswer["outcomes"]> {
-  const answer = source && (await submissions.findAnswer(source.submissionId, source.answerId));
-  return answer?.outcomes.filter(({ granted }) => granted) ?? [];
+): Promise<EarlierAward[]> {
+  if (!source) return [];
+  const [submission, answer] = await Promise.all([
+    submissions.find(source.submissionId),
+    submissions.findAnswer(source.submissionId, source.answerId),
+  ]);
+  const grants = submission && answer ? listGrantedEntries(submission, answer) : [];
+  const found = new Map((await earlierAwards.findMany(grants)).map((one) => [one.id, one]));
+  return grants.flatMap(({ id }) => found.get(id) ?? []).filter(({ state }) => state === "waiting");
+}
+
+/** If an entry stands for its answer in the list of waiting work, returns the one that takes over. */
+export async function findNextInLine(
+  deps: Pick<Deps, "earlierAwards" | "submissions">,
+  entry: EarlierAward,
+): Promise<EarlierAward | undefined> {
+  if (entry.state !== "waiting" || !entry.source?.isFirst) return undefined;
+  const next = (await loadWaitingTogether(deps, entry)).find(({ id }) => id !== entry.id);
+  return next && { ...next, source: entry.source };
 }
 
 /**
@@ -35,14 +51,13 @@ export async function confirmOthersOfAnswer(
   viewer: Viewer,
   entry: EarlierAward,
 ): Promise<boolean> {
-  const ids = (await loadGrantedTogether(deps, entry))
-    .flatMap(({ granted }) => granted?.earlierAwardId ?? [])
-    .filter((id) => id !== entry.id);
-  const others = await Promise.all(ids.map(deps.earlierAwards.find));
+  // Backwards, so that the first in line does not hand over at every step.
+  const others = (await loadWaitingTogether(deps, entry))
+    .filter(({ id }) => id !== entry.id)
+    .toReversed();
   const startedAt = deps.clock.now();
   let confirmedCount = 0;
   for (const other of others) {
-    if (other?.state !== "waiting") continue;
     const isOutOfTime = secondsBetween(startedAt, deps.clock.now()) > budgetSeconds;
     if (confirmedCount === maxConfirmedAtOnce || (confirmedCount > 0 && isOutOfTime)) return false;
     if (await confirmEntry(deps, viewer, other.id)) confirmedCount += 1;
@@ -63,6 +78,7 @@ const confirmEntry = (deps: ConfirmDeps, viewer: Viewer, id: string): Promise<bo
       {
         actor: actorFromSeat(seat),
         facts: { name: summariseEntry(entry, unit), organisation: unit.id },
+        nextInLine: await findNextInLine(deps, entry),
         precondition: async () => {
           if (await findRecordedDuplicate(deps, entry))
             throw new StaleWrite(`The award of entry ${id} was just recorded`);

@@ -1,5 +1,3 @@
-import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { SubmissionAnswer } from "../../../schemas/submissions/submission-answer.ts";
 import { listScanPages } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
@@ -29,8 +27,8 @@ type Props = {
   readonly entry: EarlierAward;
   readonly unit: Organisation;
   readonly actions: readonly EntryAction[];
-  /** The awards that were recorded with the same answer, this one included. */
-  readonly together: SubmissionAnswer["outcomes"];
+  /** The waiting entries of the same answer, this one included. */
+  readonly together: readonly EarlierAward[];
   readonly hasMoreToConfirm?: boolean;
   /** The form for the reason of a refusal or a withdrawal. */
   readonly form: FormState;
@@ -193,9 +191,9 @@ const Actions = (props: Props) => {
         <Form form={confirmation}>
           {together.length > 1 && (
             <ol>
-              {together.map(({ name, granted }) => (
+              {together.map((one) => (
                 <li>
-                  {name}: {granted && shortAwardName(granted.award)[language]}
+                  {one.nominee}: {pastAwardTitle(one, language)}
                 </li>
               ))}
             </ol>

@@ -6,7 +6,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { listEntryActions } from "./earlier-award.rules.ts";
-import { loadGrantedTogether } from "./confirm-together.ts";
+import { loadWaitingTogether } from "./confirm-together.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
 import { loadEntry } from "./load-entries.ts";
@@ -39,7 +39,7 @@ export async function showEntry(
     entry,
     unit: scope.unit,
     actions: listEntryActions(viewer, scope, entry),
-    together: entry.state === "waiting" ? await loadGrantedTogether(deps, entry) : [],
+    together: entry.state === "waiting" ? await loadWaitingTogether(deps, entry) : [],
     hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
     form: reasonForm(pageContext.language).blank(),
     upload:

@@ -47,7 +47,7 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
       await table.write(buildWrites(entry));
       return;
     }
-    const { actor, facts, mails = [], precondition } = logged;
+    const { actor, facts, mails = [], precondition, nextInLine } = logged;
     const at = clock.now();
     const digest = earlierAwardDigest(entry, sha256Hex);
     const change = {
@@ -57,7 +57,11 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         actor,
         facts: { ...facts, entry: entry.id, digest },
       },
-      writes: [...buildWrites(entry), ...buildOutboxWrites(mails, at)],
+      writes: [
+        ...buildWrites(entry),
+        ...(nextInLine ? buildWrites(nextInLine) : []),
+        ...buildOutboxWrites(mails, at),
+      ],
     };
     // No import writes an award, so this waits for none.
     await writeWithSeatLog(table, () => Promise.resolve(change), precondition, []);

@@ -1,7 +1,10 @@
 import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
 import type { Actor } from "../../../../schemas/nominations/event.ts";
 import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
-import type { SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
+import {
+  listGrantedEntries,
+  type SubmissionAnswer,
+} from "../../../../schemas/submissions/submission-answer.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
@@ -70,8 +73,14 @@ export async function applyAnswer(
   answer: SubmissionAnswer,
 ): Promise<void> {
   if (answer.state === "recorded") return;
+  // After an interruption, the first entries may have been answered already.
+  const grants = listGrantedEntries(submission, answer);
+  const answered = (await deps.earlierAwards.findMany(grants)).filter(
+    ({ state }) => state !== "waiting",
+  );
+  const firstId = grants.find(({ id }) => !answered.some((one) => one.id === id))?.id;
   await mapInBatches(answer.outcomes, async (outcome) => {
-    await enterInHistory(deps, submission, answer, outcome);
+    await enterInHistory(deps, submission, answer, outcome, firstId);
     await recordOnNomination(deps, submission, answer, outcome);
   });
   await deps.submissions.finishAnswer(answer);
@@ -83,14 +92,15 @@ type StoredOutcome = SubmissionAnswer["outcomes"][number];
 const enterInHistory = (
   { earlierAwards }: AnswerDeps,
   submission: ProvinceSubmission,
-  { id: answerId, number, date, issuer, scan, outcomes, recorded }: SubmissionAnswer,
+  { id: answerId, number, date, issuer, scan, recorded }: SubmissionAnswer,
   outcome: StoredOutcome,
+  firstId: string | undefined,
 ) =>
   retryOnConflict(async () => {
     const { granted } = outcome;
     if (!granted || (await earlierAwards.find(granted.earlierAwardId))) return;
     const { name, nominee, year } = getEntry(submission, outcome.entry);
-    const isFirst = outcome === outcomes.find((other) => other.granted);
+    const isFirst = granted.earlierAwardId === firstId;
     await earlierAwards.save({
       id: granted.earlierAwardId,
       organisationId: nominee.organisationId,
