@@ -39,10 +39,22 @@ export const DispatchActions = ({ nomination, holders }: NominationView) => {
 };
 
 /** Renders to whom a nomination was sent, and then what they answered. */
-export const Proposed = ({ nomination }: NominationView) => {
+export const Proposed = ({ nomination, is }: NominationView) => {
   const { language } = usePageContext();
-  const { provinceSubmission: submission, grantorAnswer: answer } = nomination;
-  const { grantedNext, notGrantedNext } = submissionFactMessages[language];
+  const { provinceSubmission: submission, grantorAnswer: answer, voidedGrantId } = nomination;
+  const { grantedNext, notGrantedNext, voidedNext, voidedWhy } = submissionFactMessages[language];
+  if (answer && voidedGrantId !== undefined)
+    return (
+      <Notice kind="warning" title={formatCurrentEnding(nomination, language)}>
+        <p>{formatAnswerCitation(answer, language)}.</p>
+        <p>{voidedNext}</p>
+        {(is.desk || is.reviewer || (is.owner && !is.writer)) && (
+          <p>
+            <a href={routes.earlierAward(voidedGrantId)}>{voidedWhy}</a>
+          </p>
+        )}
+      </Notice>
+    );
   const answeredNext = answer?.award ? grantedNext : notGrantedNext;
   return (
     <Notice

@@ -21,3 +21,7 @@ export const listScanPages = ({ files }: EarlierAward): AcceptedFile[] =>
 /** Hashes an entry with its scan's hashes, for the seat log. */
 export const earlierAwardDigest = (entry: EarlierAward, sha256: (text: string) => string): string =>
   digestWithout(EarlierAward.parse(entry), ["version"], sha256);
+
+/** Whether an entry was found to be a mistake. */
+export const isVoided = ({ state }: Pick<EarlierAward, "state">): boolean =>
+  state === "refused" || state === "withdrawn";

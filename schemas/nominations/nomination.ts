@@ -186,6 +186,8 @@ export const Nomination = z.object({
   provinceSubmission: SubmissionReference.optional(),
   /** What a grantor who decides on paper answered. */
   grantorAnswer: GrantorAnswer.optional(),
+  /** The earlier award that the answer created, once it is refused or withdrawn as a mistake. */
+  voidedGrantId: Id.optional(),
   clusterVotes: ClusterVotes.optional(),
   /** The meeting record that lists it, while that awaits a reviewer who is not among its authors. */
   blocMeeting: z

@@ -22,6 +22,8 @@ const bookkeepingFields = [
   "chainHead",
   "updatedAt",
   "runs",
+  // Only repeats the state of an earlier award, which the seat log covers.
+  "voidedGrantId",
 ] as const;
 /**
  * An open nomination's position, which the workflow changes between events. Left out of the hash.

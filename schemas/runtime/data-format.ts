@@ -48,6 +48,7 @@ export const migrations = [
   { name: "index-links", to: 6, scope: "table" },
   { name: "tie-accounts", to: 6, scope: "table" },
   { name: "list-cluster-years", to: 6, scope: "table" },
+  { name: "follow-answers", to: 6, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

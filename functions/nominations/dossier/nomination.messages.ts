@@ -246,7 +246,10 @@ export const formatCurrentEnding = (
     ending = "lapsed",
     amended,
     ...proposal
-  }: Pick<ListedNomination, "amended" | "ending" | "grantorAnswer" | "provinceSubmission">,
+  }: Pick<
+    ListedNomination,
+    "amended" | "ending" | "grantorAnswer" | "provinceSubmission" | "voidedGrantId"
+  >,
   language: Language,
 ): string =>
   amended?.act === "revoke"

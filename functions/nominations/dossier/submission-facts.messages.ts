@@ -24,6 +24,10 @@ export const submissionFactMessages = defineMessages({
     notGranted: "Không được khen thưởng trong đợt này",
     grantedNext:
       "Xin chúc mừng! Khen thưởng đã được ghi vào lịch sử của đơn vị, và được tính khi xét điều kiện sau khi người thứ hai xác nhận.",
+    voided: "Khen thưởng không được xác nhận",
+    voidedNext:
+      "Việc ghi nhận khen thưởng theo văn bản này đã bị từ chối hoặc rút lại, nên không được tính.",
+    voidedWhy: "Xem lý do",
     notGrantedNext: "Hồ sơ vẫn được lưu; đợt sau có thể đề nghị lại.",
     answer: (number: string, date: string, issuer: string) =>
       `Văn bản số ${number} ngày ${date} của ${issuer}`,
@@ -58,6 +62,10 @@ export const submissionFactMessages = defineMessages({
     notGranted: "Not granted this time",
     grantedNext:
       "Congratulations! The award is in the unit’s history, and counts for eligibility once a second person has confirmed it.",
+    voided: "The award was not confirmed",
+    voidedNext:
+      "The record of an award by this document was refused or withdrawn, so it does not count.",
+    voidedWhy: "See the reason",
     notGrantedNext: "The dossier is kept; you may nominate again next season.",
     answer: (number, date, issuer) => `Document ${number} of ${date}, by ${issuer}`,
     minutes: "Minutes of the alliance’s council",
@@ -93,12 +101,13 @@ export const formatAnswerCitation = ({ number, date, issuer }: GrantorAnswer, la
 
 /** Says to whom a nomination was proposed, or what they answered. Undefined for a national award. */
 export function formatProposalOutcome(
-  nomination: Pick<ListedNomination, "grantorAnswer" | "provinceSubmission">,
+  nomination: Pick<ListedNomination, "grantorAnswer" | "provinceSubmission" | "voidedGrantId">,
   language: Language,
 ): string | undefined {
   const messages = submissionFactMessages[language];
   const { grantorAnswer, provinceSubmission: { addressee } = {} } = nomination;
   if (!grantorAnswer) return addressee === undefined ? undefined : messages.proposedTo(addressee);
+  if (nomination.voidedGrantId !== undefined) return messages.voided;
   const { award } = grantorAnswer;
   return award ? messages.granted(getAward(award).name[language]) : messages.notGranted;
 }

@@ -22,6 +22,7 @@ import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
 import { findRecordedDuplicate, loadEntry } from "./load-entries.ts";
+import { markVoidedGrant } from "./void-grant.ts";
 import { loadAsked } from "../../work/load-asked.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
 
@@ -29,6 +30,7 @@ const dependencies = [
   providers.clock,
   providers.earlierAwards,
   providers.mailer,
+  providers.nominations,
   providers.publicUrl,
   providers.registry,
   providers.submissions,
@@ -79,7 +81,10 @@ export function answerEntry(
     const { action, state, recordedAs } = move;
     if (recordedAs === "answered" && !findConfirmerSeat(viewer, scope, entry))
       throw new Forbidden(`The viewer may not confirm or refuse entry ${entry.id}`);
-    if (entry.state === state) return seeOther(path);
+    if (entry.state === state) {
+      await markVoidedGrant(deps, entry);
+      return seeOther(path);
+    }
     if (!actions.includes(action))
       return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
     if (action === "send" && listScanPages(entry).length === 0)
@@ -122,6 +127,7 @@ export function answerEntry(
           throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);
       },
     });
+    await markVoidedGrant(deps, next);
     await deps.mailer.send(...mails);
     return seeOther(path);
   });

@@ -1,5 +1,6 @@
 import { isStateAward } from "../../../schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { isVoided } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {
@@ -17,9 +18,7 @@ export async function loadValidGrants(
   const entries = await earlierAwards.findMany(
     grants.map(({ organisationId, earlierAwardId }) => ({ organisationId, id: earlierAwardId })),
   );
-  const invalidIds = new Set(
-    entries.filter(({ state }) => state === "refused" || state === "withdrawn").map(({ id }) => id),
-  );
+  const invalidIds = new Set(entries.filter(isVoided).map(({ id }) => id));
   return grants.filter(({ earlierAwardId }) => !invalidIds.has(earlierAwardId));
 }
 

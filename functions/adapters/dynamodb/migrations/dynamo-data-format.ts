@@ -6,6 +6,7 @@ import {
 } from "../../../../schemas/runtime/data-format.ts";
 import { registryLayoutKey } from "../../../../schemas/runtime/tables.ts";
 import type { DataFormatStore, MigrationOptions } from "../../../ports/migrations.ts";
+import { followAnswers } from "./follow-answers.ts";
 import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
 import { indexUnsubmitted } from "./index-unsubmitted.ts";
@@ -43,6 +44,7 @@ const implementations: Readonly<
   "index-links": indexLinks,
   "tie-accounts": tieAccounts,
   "list-cluster-years": listClusterYears,
+  "follow-answers": followAnswers,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

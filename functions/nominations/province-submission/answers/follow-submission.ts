@@ -1,10 +1,14 @@
 import { isStateAward } from "../../../../schemas/catalogue/awards.ts";
+import { isVoided } from "../../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { DossierFile } from "../../../../schemas/files/dossier.ts";
 import {
   awaitsAnswer,
   type ProvinceSubmission,
 } from "../../../../schemas/submissions/province-submission.ts";
-import type { SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
+import {
+  listGrantedEntries,
+  type SubmissionAnswer,
+} from "../../../../schemas/submissions/submission-answer.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { withErrors } from "../../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
@@ -47,7 +51,9 @@ export async function followSubmission(
       uploadStatus: getUploadStatus(query, files),
       uploadForm: await deps.files.createUploadForm(id, submissionSlots.answer, returnTo),
     };
-    const props = { submission, files, answers, parts, answering };
+    const grants = answers.flatMap((answer) => listGrantedEntries(submission, answer));
+    const voided = (await deps.earlierAwards.findMany(grants)).filter(isVoided);
+    const props = { submission, files, answers, parts, answering, voided };
     return htmlReply(pageContext, SettledSubmissionPage, props, status);
   };
   const definition = () =>

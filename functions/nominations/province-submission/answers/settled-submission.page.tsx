@@ -1,4 +1,5 @@
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
+import type { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import type { BundlePart } from "../../../../schemas/submissions/bundle-part.ts";
 import { awaitsAnswer } from "../../../../schemas/submissions/province-submission.ts";
@@ -42,6 +43,8 @@ export type AnswerFormProps = {
 type Props = SubmissionProps & {
   readonly answers: readonly SubmissionAnswer[];
   readonly parts: readonly BundlePart[];
+  /** The awards of its answers that were refused or withdrawn since. */
+  readonly voided: readonly EarlierAward[];
   readonly answering: AnswerFormProps | undefined;
 };
 
@@ -64,6 +67,18 @@ export const SettledSubmissionPage = (props: Props) => {
     >
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <StateNotice {...props} />
+      {props.voided.length > 0 && (
+        <Notice kind="warning" title={facts.voided}>
+          <ul>
+            {props.voided.map(({ id, nominee }) => (
+              <li>
+                <a href={routes.earlierAward(id)}>{nominee}</a>
+              </li>
+            ))}
+          </ul>
+          <p>{facts.voidedNext}</p>
+        </Notice>
+      )}
       <Summary {...props} />
       {issue && (
         <>

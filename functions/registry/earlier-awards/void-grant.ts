@@ -1,0 +1,26 @@
+import { isVoided } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
+import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
+import { listGrantedEntries } from "../../../schemas/submissions/submission-answer.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../ports/deps.ts";
+
+/** Marks the nomination whose recorded grant was refused or withdrawn, for its lists. Idempotent. */
+export async function markVoidedGrant(
+  { nominations, submissions }: Pick<Deps, "nominations" | "submissions">,
+  entry: EarlierAward,
+): Promise<void> {
+  if (!entry.source || !isVoided(entry)) return;
+  const { submissionId, answerId } = entry.source;
+  const [submission, answer] = await Promise.all([
+    submissions.find(submissionId),
+    submissions.findAnswer(submissionId, answerId),
+  ]);
+  const grants = submission && answer ? listGrantedEntries(submission, answer) : [];
+  const nominationId = grants.find(({ id }) => id === entry.id)?.nominationId;
+  if (nominationId === undefined) return;
+  await retryOnConflict(async () => {
+    const before = await nominations.find(nominationId);
+    if (before?.provinceSubmission?.id !== submissionId || before.voidedGrantId) return;
+    await nominations.save({ before, after: { ...before, voidedGrantId: entry.id }, events: [] });
+  });
+}
