@@ -184,7 +184,6 @@ export const Nomination = z.object({
   objected: Instant.optional(),
   /** The province's submission that lists it. */
   provinceSubmission: SubmissionReference.optional(),
-  /** What a grantor who decides on paper answered. */
   grantorAnswer: GrantorAnswer.optional(),
   /** The earlier award that the answer created, once it is refused or withdrawn as a mistake. */
   voidedGrantId: Id.optional(),
