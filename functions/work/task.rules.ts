@@ -96,7 +96,7 @@ function isParty(viewer: Viewer, party: Party): boolean {
 export const findResponsibleSeat = ({ responsible }: Work): Seat | undefined =>
   responsible.find((party) => "role" in party);
 
-/** Groups tasks into rows. Stalled work comes first, oldest first; the rest is by deadline. */
+/** Groups tasks into rows. Urgent work comes first, then stalled work, oldest first; the rest is by deadline. */
 export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
   // Several lists can hold one record.
   const unique = Map.groupBy(tasks, ({ kind, subject, href }) => `${kind} ${subject.id} ${href}`);
@@ -119,8 +119,9 @@ export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
   );
 }
 
-function urgencyKey({ deadline, stalledSince, isOptional }: Task, now: Instant): string {
+function urgencyKey({ deadline, stalledSince, isOptional, isUrgent }: Task, now: Instant): string {
   const due = deadline?.due;
+  if (isUrgent) return `0 0 ${due}`;
   if (isOptional) return `3 ${due}`;
   const blockedSince = stalledSince ?? (due !== undefined && due < now ? due : undefined);
   if (blockedSince !== undefined) return `0 ${blockedSince}`;

@@ -13,8 +13,12 @@ import {
 import { Organisation, Seat, SigningCapacitySchema } from "./registry.ts";
 import { VoteRegulation } from "../votes/vote-regulation.ts";
 
+/** An open session in which the person whom a proposal concerns has a ballot. */
+const OpenVote = z.object({ title: z.string(), closesAt: Instant });
+export type OpenVote = z.infer<typeof OpenVote>;
+
 /**
- * A proposed change to a deciding seat, a merger or a vote regulation. It takes effect only when a
+ * A proposed change to a deciding seat, a voter, a merger or a vote regulation. It takes effect only when a
  * second person approves it.
  */
 export const SeatProposal = z.object({
@@ -44,6 +48,8 @@ export const SeatProposal = z.object({
     .optional(),
   /** Instead of a handover: a regulation that changes the vote rules. */
   regulates: VoteRegulation.optional(),
+  /** Makes the approval urgent. */
+  duringVote: OpenVote.optional(),
   reason: NonEmptyString,
   by: z.object({ personId: Slug, name: z.string(), email: z.email() }),
   at: Instant,

@@ -8,6 +8,7 @@ import {
   Digest,
   Id,
   Instant,
+  LocalDate,
   StoredProse,
   Slug,
   NonNegativeInt,
@@ -43,6 +44,16 @@ export const Voter = z.object({
   recusedFrom: z.array(Id),
 });
 export type Voter = z.infer<typeof Voter>;
+
+/** A change that may have put a voter's ballot into other hands. */
+const VoterChange = z.object({
+  name: z.string(),
+  kind: z.enum(["address", "appointed", "colleague-left"]),
+  day: LocalDate,
+  /** The names of who made it and who approved it. Empty for a registry file. */
+  by: z.array(z.string()),
+});
+export type VoterChange = z.infer<typeof VoterChange>;
 
 /** A collective's number of workers, and how many of them are women. */
 export const WorkerCounts = z.object({ all: PositiveInt, women: NonNegativeInt });
@@ -222,6 +233,8 @@ export type SessionSummary = z.infer<typeof SessionSummary>;
 export const Session = SessionSummary.extend({
   electorate: z.array(Voter).min(1),
   candidates: z.array(Candidate).min(1),
+  /** The changes of the 30 days before the list was fixed. Absent before data format 6. */
+  voterChanges: z.array(VoterChange).optional(),
   /** The alliance that led the cluster when the list was fixed. Older sessions lack this. */
   leader: z.object({ organisationId: Slug, province: z.string() }).optional(),
   /** One key per opened round. Only the tally may decrypt with them. */

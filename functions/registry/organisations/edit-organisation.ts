@@ -72,7 +72,7 @@ export function editOrganisation(
       throw new Forbidden(
         `Organisation ${existing.id} is of a kind that cannot be edited on this page`,
       );
-    const notice = (["added", "appointed", "ended", "kept"] as const).find(
+    const notice = (["added", "appointed", "ended", "kept", "proposed"] as const).find(
       (value) => method === "GET" && value === query.get("said"),
     );
     const province = provinces.length === 1 ? provinces[0] : undefined;

@@ -25,7 +25,7 @@ type Props = {
   /** Its current role holders. */
   readonly people: readonly { readonly person: Person; readonly role: PersonRole }[];
   readonly form: FormState;
-  readonly notice?: "added" | "appointed" | "ended" | "kept" | undefined;
+  readonly notice?: "added" | "appointed" | "ended" | "kept" | "proposed" | undefined;
   /** An existing unit with the same registration number or a similar name. */
   readonly duplicate?: DuplicateUnit | undefined;
 };

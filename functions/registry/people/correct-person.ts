@@ -12,7 +12,6 @@ import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { followUpOnCorrection, saveCorrection } from "./correct-record.ts";
 import { loadManagedOrganisation } from "../organisations/managed-provinces.ts";
@@ -22,6 +21,9 @@ import { assertUnchanged } from "../assert-unchanged.ts";
 import { CorrectPersonPage } from "./correct.page.tsx";
 import { correctPersonMessages } from "./correct.messages.ts";
 import { correctionForm } from "./correct.rules.ts";
+import { proposedPath } from "../second-approval/proposed-path.rules.ts";
+import { findVoteAsDeputy, listOpenBallots } from "../../votes/seats/open-ballots.ts";
+import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
 
 const dependencies = [
   providers.clock,
@@ -42,7 +44,7 @@ type CorrectPersonDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Corrects a person's name or email address. Access to the mailbox is enough to sign or vote, so
- * for holders of such roles the change needs a second approval, once an approver exists.
+ * for holders of such roles, and for anyone who votes in an open session, the change needs a second approval, once an approver exists.
  */
 export function correctPerson(
   deps: CorrectPersonDeps,
@@ -94,7 +96,8 @@ export function correctPerson(
           if (form.has("phone") && phone !== stored.phone) await registry.savePhone(id, phone);
         };
         const isUnchanged = corrected.name === person.name && corrected.email === person.email;
-        if (guarded && !isUnchanged) {
+        const isAddressKept = corrected.email === person.email;
+        if (guarded && !(guarded.isAddressOnly ? isAddressKept : isUnchanged)) {
           const proposed = await proposeChange(deps, {
             by: { person: viewer.person, seat: actingSeat },
             seat: guarded.seat,
@@ -104,10 +107,11 @@ export function correctPerson(
             reason,
             formVersion: pageProps.values.shown,
             corrects: { name: person.name, email: person.email },
+            duringVote: guarded.duringVote,
           });
           if (proposed.outcome !== "proposed") return { errors: { email: errors.nobody } };
           await savePhone();
-          return `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`;
+          return proposedPath(viewer, proposed.proposal);
         }
         const isOwn = person.id === viewer.person.id;
         if (isOwn && corrected.email !== person.email) return { errors: { email: errors.own } };
@@ -123,7 +127,7 @@ export function correctPerson(
         if (!isUnchanged) {
           const precondition = async () => {
             await assertUnchanged(person, () => registry.findPerson(id))();
-            await assertUnguarded(deps, viewer, person);
+            await assertUnguarded(deps, viewer, person, isAddressKept);
           };
           await saveCorrection(deps, correction, {
             actor: actorFromSeat(actingSeat),
@@ -145,7 +149,7 @@ export function correctPerson(
  * correct anyone; the desk and reviewers only officers of the units they manage.
  */
 const requireManagerSeat = async (
-  deps: Pick<Deps, "clock" | "registry">,
+  deps: CorrectPersonDeps,
   viewer: Viewer,
   seats: readonly PersonRole[],
 ): Promise<PersonRole> => {
@@ -159,38 +163,70 @@ const requireManagerSeat = async (
   return managerSeat;
 };
 
-/** Stops a correction without approval when the person has gained a guarded seat during the request. */
+/** Stops a correction without approval when the person has gained a guarded seat or a ballot during the request. */
 const assertUnguarded = async (
-  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
+  deps: CorrectPersonDeps,
   viewer: Viewer,
   person: Person,
+  isAddressKept: boolean,
 ): Promise<void> => {
   const seats = await deps.registry.listCurrentAndFutureSeats(
     person.id,
     toLocalDate(deps.clock.now()),
   );
-  if (await findGuardedSeat(deps, viewer, person, seats))
+  const guarded = await findGuardedSeat(deps, viewer, person, seats);
+  if (guarded && !(guarded.isAddressOnly && isAddressKept))
     throw new StaleWrite(`The seats of ${person.id} changed during the correction`);
 };
 
-/**
- * Finds the person's first seat whose changes need a second approval, and the names of the possible
- * approvers.
- */
+/** Why a correction needs a second approval, and the names of the possible approvers. */
+type Guard = {
+  readonly seat: PersonRole;
+  readonly approvers: readonly string[];
+  readonly duringVote: OpenVote | undefined;
+  /** Only the open vote calls for approval, and a name gives no access to a ballot. */
+  readonly isAddressOnly: boolean;
+};
+
 const findGuardedSeat = async (
-  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
+  deps: CorrectPersonDeps,
   { person: { id: personId, name, email } }: Viewer,
   corrects: Person,
   seats: readonly PersonRole[],
-): Promise<{ readonly seat: PersonRole; readonly approvers: readonly string[] } | undefined> => {
-  const seat = seats.find(({ role }) => isDecidingRole(role)) ?? seats.find(isGuardedSeat);
-  if (!seat) return undefined;
-  const by = { personId, name, email };
-  const [needsApproval, approvers] = await Promise.all([
-    needsSecondApproval(deps, seat, { id: personId }),
-    findSecondApprovers(deps, { seat, by, from: corrects.id, corrects }),
+): Promise<Guard | undefined> => {
+  const guarded = seats.find(({ role }) => isDecidingRole(role)) ?? seats.find(isGuardedSeat);
+  const [isGuarded, voting] = await Promise.all([
+    guarded !== undefined && needsSecondApproval(deps, guarded, { id: personId }),
+    findVotingSeat(deps, corrects, seats),
   ]);
-  return needsApproval ? { seat, approvers: approvers.map(holderName) } : undefined;
+  const seat = guarded ?? voting?.seat;
+  if (!seat || (!isGuarded && !voting)) return undefined;
+  const by = { personId, name, email };
+  const approvers = await findSecondApprovers(deps, { seat, by, from: corrects.id, corrects });
+  return {
+    seat,
+    approvers: approvers.map(holderName),
+    duringVote: voting?.vote,
+    isAddressOnly: !isGuarded,
+  };
+};
+
+/** Finds a seat in which the person votes in an open session. A deputy has none, so any will do. */
+const findVotingSeat = async (
+  deps: CorrectPersonDeps,
+  person: Person,
+  seats: readonly PersonRole[],
+): Promise<{ readonly seat: PersonRole; readonly vote: OpenVote } | undefined> => {
+  const [asDeputy, ...perSeat] = await Promise.all([
+    findVoteAsDeputy(deps, person),
+    ...seats.map(async (seat) =>
+      (await listOpenBallots(deps, seat))
+        .filter(({ personId }) => personId === person.id)
+        .map(({ vote }) => ({ seat, vote })),
+    ),
+  ]);
+  const [first] = seats;
+  return perSeat.flat().at(0) ?? (first && asDeputy && { seat: first, vote: asDeputy });
 };
 
 const holderName = ({ person }: SeatHolder): string => person.name;

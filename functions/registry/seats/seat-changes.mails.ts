@@ -127,3 +127,8 @@ export const handOverMails = ({
     buildMail(next, messages.incoming, messages.incoming.intro(formatShortDate(day), from.name)),
   ];
 };
+
+export const markUrgent = (mail: Mail): Mail => ({
+  ...mail,
+  subject: `Gấp: đang bỏ phiếu – ${mail.subject}`.slice(0, 200),
+});

@@ -203,6 +203,11 @@ export const approvalMessages = defineMessages({
       detail:
         "Nếu người này thôi giữ vai trò, sẽ có ngày không còn ai quản trị hệ thống. Cần ghi thêm một quản trị trước. Chưa có gì thay đổi.",
     },
+    duringVote: {
+      title: "Người này là thành viên của một phiên bỏ phiếu",
+      detail: (session: string, closes: string) =>
+        `Phiên “${session}” đóng lúc ${closes}. Thay đổi này có thể chuyển lá phiếu sang tay người khác. Xin hỏi lại chính người này trước khi đồng ý.`,
+    },
     proposersMailbox: {
       title: "Địa chỉ này là hộp thư của người đề nghị",
       detail: "Nếu ông/bà đồng ý, người đề nghị sẽ nhận mọi thư và đường dẫn của vai trò này.",
@@ -404,6 +409,11 @@ export const approvalMessages = defineMessages({
       title: "This cannot be approved: no administrator would remain",
       detail:
         "Ending this role would leave a day without an administrator. Another administrator must be appointed first. Nothing has changed.",
+    },
+    duringVote: {
+      title: "This person is a member of a voting session",
+      detail: (session, closes) =>
+        `The session “${session}” closes at ${closes}. This change can put their ballot into other hands. Ask the person before you agree.`,
     },
     proposersMailbox: {
       title: "This address is the proposer’s own mailbox",

@@ -10,9 +10,13 @@ export function proposalWork(
   now: Instant,
 ): Obligation<"seat">[] {
   if (!facts || facts.proposal.answer || hasSubjectGone(facts, toLocalDate(now))) return [];
-  const { id, by, reason, expires: due } = facts.proposal;
+  const { id, by, reason, expires, duringVote } = facts.proposal;
+  const isUrgent = duringVote !== undefined && duringVote.closesAt > now;
+  const due = isUrgent && duringVote.closesAt < expires ? duringVote.closesAt : expires;
   const subject = { id, name: by.name, detail: reason };
-  return [{ ...aboutLink(link), kind: "seat", subject, deadline: { due }, needsEmail: true }];
+  return [
+    { ...aboutLink(link), kind: "seat", subject, deadline: { due }, needsEmail: true, isUrgent },
+  ];
 }
 
 /** Whether the outgoing holder has left, or the alliances have merged, since a change was proposed. */

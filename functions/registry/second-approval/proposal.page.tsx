@@ -60,7 +60,7 @@ export const ProposalPage = (props: Props) => {
   const { language } = pageContext;
   const messages = approvalMessages[language];
   const changeMessages = messages[changeKind(proposal)];
-  const { answer, merges, regulates } = proposal;
+  const { answer, duringVote, merges, regulates } = proposal;
   const nonSeatMessages = regulates
     ? messages.regulation
     : merges && (merges.undone ? messages.unmerger : messages.merger);
@@ -100,6 +100,16 @@ export const ProposalPage = (props: Props) => {
         lead={changeMessages.lead(proposal.by.name, formatDateTime(proposal.expires, language))}
       />
       <ProposalDetails {...props} />
+      {duringVote && (
+        <Notice kind="warning" title={messages.duringVote.title}>
+          <p>
+            {messages.duringVote.detail(
+              duringVote.title,
+              formatDateTime(duringVote.closesAt, language),
+            )}
+          </p>
+        </Notice>
+      )}
       {usesProposersMailbox(proposal) && (
         <Notice kind="warning" title={messages.proposersMailbox.title}>
           <p>{messages.proposersMailbox.detail}</p>

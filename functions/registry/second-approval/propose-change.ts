@@ -16,7 +16,7 @@ import { mergerLogFacts, type Merger } from "../../../schemas/rules/registry/mer
 import { routes } from "../../../schemas/routes/routes.ts";
 import { seatChangeLogFacts } from "../seats/hand-over/hand-over-seat.ts";
 import { loadProposalState } from "./proposal-state.ts";
-import { seatProposedMail } from "../seats/seat-changes.mails.ts";
+import { seatProposedMail, markUrgent } from "../seats/seat-changes.mails.ts";
 import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
 import { regulationProposedMail } from "../vote-regulations/regulation.mails.ts";
 import { findSecondApprovers } from "./second-approval.ts";
@@ -39,6 +39,7 @@ type ProposalInput = {
   readonly regulates?: SeatProposal["regulates"];
   readonly ends?: SeatProposal["ends"];
   readonly standsIn?: SeatProposal["standsIn"];
+  readonly duringVote?: SeatProposal["duringVote"];
 };
 
 /** `nobody`: no second approver is available, so nothing was stored. */
@@ -153,6 +154,7 @@ const buildProposal = (
     ...(regulates && { regulates }),
     ...(ends !== undefined && { ends }),
     ...(standsIn && { standsIn }),
+    ...(input.duringVote && { duringVote: input.duringVote }),
     to: { personId: next.id, name: next.name, email: next.email },
     by: { personId: by.person.id, name: by.person.name, email: by.person.email },
     // A regulation must be approved by its effective date unless that had already passed, and a
@@ -171,9 +173,12 @@ const buildApprovalMails = async (
   const organisation = await registry.findOrganisation(proposal.seat.organisationId);
   const facts = { proposal, organisation: organisation?.name ?? "", fromName: from?.name };
   const url = `${publicUrl}${routes.seatLink(linkTokenPlaceholder)}`;
-  const buildMail = selectProposalMail(proposal);
+  const buildMail = (to: Person): Mail => {
+    const mail = selectProposalMail(proposal)(facts, to, url);
+    return proposal.duringVote ? markUrgent(mail) : mail;
+  };
   return approvers.map(({ person, role }) => ({
-    ...buildMail(facts, person, url),
+    ...buildMail(person),
     link: {
       purpose: "seat",
       subjectId: proposal.id,

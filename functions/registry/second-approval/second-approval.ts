@@ -9,6 +9,9 @@ import {
   type ProposalParties,
 } from "./second-approval.rules.ts";
 import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
+import { listOpenBallots } from "../../votes/seats/open-ballots.ts";
+import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
 
 /** Loads the people who may currently give the second approval for a proposal. */
 export async function findSecondApprovers(
@@ -24,14 +27,50 @@ export async function findSecondApprovers(
   const guarded = officeHolders.filter(({ role }) => isGuardedSeat(role));
   const holdersOfRoles = (...roles: readonly RoleName[]) =>
     roles.flatMap((roleName) => officeHolders.filter(({ role }) => role.role === roleName));
-  const pool = {
-    administrators: isDecidingRole(parties.seat.role)
-      ? holdersOfRoles("administrator")
-      : holdersOfRoles("administrator", "desk"),
-    heads: holdersOfRoles("chairman", "council-chair"),
-    accounts: [...proposer, ...guarded.map(({ person }) => person)],
-  };
-  return selectSecondApprovers(parties, { holders, ...pool }, parties.at ?? clock.now());
+  const accounts = [...proposer, ...guarded.map(({ person }) => person)];
+  const overseers = isDecidingRole(parties.seat.role)
+    ? holdersOfRoles("administrator")
+    : holdersOfRoles("administrator", "desk");
+  const pool = isGuardedSeat(parties.seat)
+    ? { holders, administrators: overseers, heads: holdersOfRoles("chairman", "council-chair") }
+    : {
+        // A reviewer appoints a unit's other officers alone, so they are no second person.
+        holders: holders.filter(({ person }) => person.id === parties.from),
+        administrators: [...(await loadReviewers({ registry }, parties.seat, today)), ...overseers],
+        heads: [],
+      };
+  return selectSecondApprovers(parties, { ...pool, accounts }, parties.at ?? clock.now());
+}
+
+async function loadReviewers(
+  { registry }: Pick<Deps, "registry">,
+  { organisationId }: Seat,
+  today: LocalDate,
+): Promise<SeatHolder[]> {
+  const unit = await registry.findOrganisation(organisationId);
+  const alliance = unit && (await registry.findAllianceByProvince(unit.province, today));
+  return alliance
+    ? registry.listSeatHolders({ role: "reviewer", organisationId: alliance.id }, today)
+    : [];
+}
+
+/**
+ * Loads whether handing over or ending a seat needs a second approval: always if the seat is
+ * guarded, and for any seat while its holder votes in an open session. If `holderId` is null, as on a
+ * form that is not yet filled in, any holder counts.
+ */
+export async function loadApprovalNeed(
+  deps: Pick<Deps, "clock" | "registry" | "sessions">,
+  seat: Seat,
+  by: Pick<Person, "id">,
+  holderId: string | null,
+): Promise<{ readonly needsApproval: boolean; readonly duringVote?: OpenVote | undefined }> {
+  const isGuarded = await needsSecondApproval(deps, seat, by);
+  if (isGuarded && holderId === null) return { needsApproval: true };
+  const duringVote = (await listOpenBallots(deps, seat)).find(
+    ({ personId }) => holderId === null || personId === holderId,
+  )?.vote;
+  return { needsApproval: isGuarded || duringVote !== undefined, duringVote };
 }
 
 /**

@@ -1,6 +1,7 @@
 import {
   type Candidate,
   type EarlierAwards,
+  type Session,
   type SessionSummary,
 } from "../../../schemas/votes/session.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
@@ -21,9 +22,10 @@ import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { orderByAward } from "./award-groups.rules.ts";
+import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
 
 type Props = {
-  readonly session: SessionSummary;
+  readonly session: SessionSummary & Pick<Session, "voterChanges">;
   readonly paper: BallotPaper;
   readonly histories: ReadonlyMap<string, EarlierAwards>;
   readonly form: FormState;
@@ -91,6 +93,7 @@ export const BallotPage = (props: Props) => {
           </p>
         </Notice>
       )}
+      <ChangedVoters voterChanges={session.voterChanges} />
       <Fold title={messages.howTitle}>
         <p>{messages.how}</p>
         <p>{messages.secret}</p>

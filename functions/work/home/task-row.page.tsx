@@ -77,6 +77,11 @@ const Deadline = (props: Pick<Props, "now" | "task">) => {
   const isNear = !isOverdue && (isToday || (days > 0 && days <= countdownDays));
   return (
     <>
+      {task.isUrgent === true && (
+        <p>
+          <StateTag shape="alert" text={messages.urgent} />
+        </p>
+      )}
       {alert !== false && (
         <p>
           <StateTag shape="alert" text={alert} />

@@ -166,6 +166,9 @@ export const findSeatsWithNewEmail = async (
   });
 };
 
+/** So many ids of up to 80 characters fit in an item of 400 KB beside the seats. */
+const maxReaddressed = 3_000;
+
 /**
  * Builds the log event for importing a registry file: the deciding seats that it fills or whose
  * holders' addresses change. Returns undefined if it has no people or roles, or they match the last
@@ -183,10 +186,26 @@ export const buildImportEvent = async (
   const filled = roles.filter(({ role }) => isDecidingRole(role));
   const changedEmails = await findSeatsWithNewEmail(table, people);
   const seats = serialiseSeats([...changedEmails, ...(await attachEmails(table, filled, people))]);
+  const stored = await table.getMany(
+    Person,
+    [...new Set(people.map(({ id }) => id))].map(keys.person),
+  );
+  const emails = new Map(people.map(({ id, email }) => [id, email]));
+  const readdressed = stored
+    .filter(({ id, email }) => emails.get(id) !== email)
+    .slice(0, maxReaddressed)
+    .map(({ id }) => id)
+    .join(" ");
   return {
     kind: "loaded",
     at,
     actor: { kind: "system" },
-    facts: { file, roles: String(roles.length), people: String(people.length), seats },
+    facts: {
+      file,
+      roles: String(roles.length),
+      people: String(people.length),
+      seats,
+      ...(readdressed !== "" && { readdressed }),
+    },
   };
 };

@@ -1,6 +1,5 @@
 import { Seat } from "../../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { isGuardedSeat } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
@@ -13,12 +12,13 @@ import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
 import { endSeat } from "./end-seat.ts";
 import { loadManagedOrganisation } from "../../organisations/managed-provinces.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
-import { needsSecondApproval, findSecondApprovers } from "../../second-approval/second-approval.ts";
+import { findSecondApprovers, loadApprovalNeed } from "../../second-approval/second-approval.ts";
 import { EndRolePage } from "./end-role.page.tsx";
 import { endsLastAdministrator } from "./ends-last-administrator.ts";
 import { vacancyAfterLeaving, endRoleForm, holdsStages } from "./end-role.rules.ts";
 import { stallDependencies } from "../../../work/stalls/record-stalls.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 
 const dependencies = [
   ...stallDependencies,
@@ -26,6 +26,7 @@ const dependencies = [
   providers.mailer,
   providers.publicUrl,
   providers.seatChanges,
+  providers.sessions,
   providers.taskSources,
 ];
 
@@ -33,7 +34,7 @@ const maxDrafts = 20;
 
 /**
  * Ends a role without a successor. An administrator may end any role, a cooperative's manager only
- * its officers'. A decision-making or voting role needs a second approval.
+ * its officers'. A decision-making or voting role needs a second approval, as does a voter in an open session.
  */
 export async function endRole(
   deps: DepsFrom<typeof dependencies>,
@@ -52,18 +53,24 @@ export async function endRole(
   const today = toLocalDate(clock.now());
   const { person } = viewer;
   const draftProposal = { seat, by: { ...person, personId: person.id } };
-  const [organisation, organisationHolders, needsApproval, approvers, { version }, held, drafts] =
-    await Promise.all([
-      loadManagedOrganisation(deps, viewer, organisationId),
-      registry.listHoldersByOrganisation(organisationId, today),
-      needsSecondApproval(deps, seat, person),
-      isGuardedSeat(seat) ? findSecondApprovers(deps, draftProposal) : [],
-      deps.seatChanges.getLogHead(),
-      holdsStages(role)
-        ? deps.nominations.listByHolder(seat, undefined, role === "cluster-voter")
-        : undefined,
-      role === "officer" ? deps.taskSources.listOwnDrafts(organisationId, maxDrafts + 1) : [],
-    ]);
+  const [
+    organisation,
+    organisationHolders,
+    { needsApproval, duringVote },
+    { version },
+    held,
+    drafts,
+  ] = await Promise.all([
+    loadManagedOrganisation(deps, viewer, organisationId),
+    registry.listHoldersByOrganisation(organisationId, today),
+    loadApprovalNeed(deps, seat, person, form.get("from")),
+    deps.seatChanges.getLogHead(),
+    holdsStages(role)
+      ? deps.nominations.listByHolder(seat, undefined, role === "cluster-voter")
+      : undefined,
+    role === "officer" ? deps.taskSources.listOwnDrafts(organisationId, maxDrafts + 1) : [],
+  ]);
+  const approvers = needsApproval ? await findSecondApprovers(deps, draftProposal) : undefined;
   const holders = organisationHolders.filter((entry) => entry.role.role === role);
   const people = holders.map((entry) => entry.person);
   const definition = endRoleForm(pageContext.language, people, today);
@@ -86,7 +93,7 @@ export async function endRole(
       hasMore: drafts.length > maxDrafts,
     },
     formVersion: form.get("shown") ?? String(version),
-    approvers: needsApproval ? approvers.map((approver) => approver.person.name) : undefined,
+    approvers: approvers?.map((approver) => approver.person.name),
   };
   const rejectLastAdministrator = () =>
     htmlReply(
@@ -143,9 +150,10 @@ export async function endRole(
         reason,
         formVersion: pageProps.formVersion,
         ends: until,
+        duringVote,
       });
       return proposed.outcome === "proposed"
-        ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
+        ? proposedPath(viewer, proposed.proposal)
         : htmlReply(pageContext, EndRolePage, { ...pageProps, form: posted, approvers: [] }, 409);
     },
   });

@@ -1,6 +1,5 @@
 import { Seat, type Person } from "../../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { isGuardedSeat } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
@@ -14,7 +13,7 @@ import { readEmail } from "../../../platform/forms/typed-values.rules.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { followUpOnHandOver, handOverSeat } from "./hand-over-seat.ts";
-import { needsSecondApproval, findSecondApprovers } from "../../second-approval/second-approval.ts";
+import { findSecondApprovers, loadApprovalNeed } from "../../second-approval/second-approval.ts";
 import { findRoleIneligibility } from "../ineligibility.rules.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { ineligibilityMessages } from "../ineligibility.messages.ts";
@@ -41,7 +40,7 @@ type HandOverDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Hands a role and its pending work over to a successor, effective today. For a decision-making or
- * voting role this only creates a proposal, which needs a second approval.
+ * voting role, or during the holder's vote, this only creates a proposal, which needs a second approval.
  */
 export async function handOverRole(
   deps: HandOverDeps,
@@ -51,11 +50,10 @@ export async function handOverRole(
   const seatParams = { role: params.role, organisationId: params.organisation };
   const { data: seat } = Seat.safeParse(seatParams);
   if (!seat) throw new NotFound("The path does not name a valid seat");
-  const [organisation, holders, needsApproval, approvalProps] = await Promise.all([
+  const [organisation, holders, { needsApproval, duringVote }] = await Promise.all([
     deps.registry.findOrganisation(seat.organisationId),
     deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now())),
-    needsSecondApproval(deps, seat, viewer.person),
-    isGuardedSeat(seat) ? loadApprovalProps(deps, seat, viewer.person) : undefined,
+    loadApprovalNeed(deps, seat, viewer.person, form.get("from")),
   ]);
   if (!organisation) throw new NotFound(`Organisation ${seat.organisationId} was not found`);
   const people = holders.map(({ person }) => person);
@@ -65,7 +63,7 @@ export async function handOverRole(
     seat,
     organisation: organisation.name,
     holders: people,
-    ...(needsApproval && approvalProps),
+    ...(needsApproval && (await loadApprovalProps(deps, seat, viewer.person))),
   };
   if (people.length === 0)
     return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
@@ -86,7 +84,8 @@ export async function handOverRole(
     defaults: { from: people.length === 1 ? people[0]?.id : undefined },
     render: (state) => HandOverPage({ ...pageProps, form: state }),
     save: async (values, posted) => {
-      const holding = holders.find(({ person }) => person.id === values.from);
+      // The same value as decided whether an approval is needed.
+      const holding = holders.find(({ person }) => person.id === form.get("from"));
       if (!holding) return { errors: {} };
       const next = await findOrBuildPerson(deps, values);
       const target = { organisation, roles: [seat.role] };
@@ -110,6 +109,7 @@ export async function handOverRole(
           signsAs,
           reason,
           formVersion,
+          duringVote,
         };
         const proposed = await proposeChange(deps, proposalInput);
         return proposed.outcome === "proposed"

@@ -54,6 +54,7 @@ const dependencies = [
   providers.nominations,
   providers.random,
   providers.registry,
+  providers.seatChanges,
   providers.sessions,
 ];
 

@@ -10,6 +10,7 @@ import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesak
 import { loadWaitingListWithHistory, type WaitingListWithHistory } from "../session-nominations.ts";
 import type { SessionFormError } from "./session-form.rules.ts";
 import { type OpenSessionInput, listUnselected, prepareSession } from "./prepare-session.ts";
+import { loadVoterChanges } from "../../seats/changed-voters/load-voter-changes.ts";
 
 /**
  * The opened session, or the validation errors. `elsewhere`: another unfinished session already has
@@ -27,7 +28,13 @@ type OpenSessionResult =
 export function openSession(
   deps: Pick<
     Deps,
-    "clock" | "earlierAwards" | "executions" | "nominations" | "registry" | "sessions"
+    | "clock"
+    | "earlierAwards"
+    | "executions"
+    | "nominations"
+    | "registry"
+    | "seatChanges"
+    | "sessions"
   >,
   input: OpenSessionInput,
 ): Promise<OpenSessionResult> {
@@ -53,7 +60,13 @@ export function openSession(
       const candidates = distinguishNamesakes(
         await attachPastAwards(deps, prepared.session.candidates, selected.nominations),
       );
-      const session = await tryStoreSession(deps, { ...prepared.session, candidates }, selected);
+      const voterChanges = await loadVoterChanges(deps, prepared.session.electorate);
+      const complete = {
+        ...prepared.session,
+        candidates,
+        ...(voterChanges.length > 0 && { voterChanges }),
+      };
+      const session = await tryStoreSession(deps, complete, selected);
       if (session) return startWorkflow(deps, session, input);
       throw new StaleWrite(
         `The nominations of session ${input.id} changed while it was being opened`,

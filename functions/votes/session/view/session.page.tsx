@@ -32,6 +32,7 @@ import { SilentVoteNotice } from "../../turnout/silence.page.tsx";
 import type { Silence } from "../../turnout/silence.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { CancelledNotice } from "./cancelled-notice.page.tsx";
+import { ChangedVoters } from "../../seats/changed-voters/changed-voters.page.tsx";
 
 type Props = {
   readonly session: Session;
@@ -100,6 +101,7 @@ export const SessionPage = (props: Props) => {
         <OwnBallot session={session} isSent={props.isLinkSent === true} />
       )}
       {props.silence && <SilentVoteNotice silence={props.silence} title={session.title} />}
+      <ChangedVoters voterChanges={session.voterChanges} />
       <UndeliveredMailNotice session={session} names={props.unreached} />
       <SummaryList
         rows={[

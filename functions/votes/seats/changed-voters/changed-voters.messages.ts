@@ -1,0 +1,31 @@
+import { seatRules } from "../../../../schemas/catalogue/seat-rules.ts";
+import { defineMessages } from "../../../platform/messages/catalogue.ts";
+
+const days = seatRules.coolingOffDays;
+
+export const changedVoterMessages = defineMessages({
+  vi: {
+    title: `Thay đổi về người bỏ phiếu trong ${days} ngày trước phiên`,
+    kinds: {
+      address: "đổi địa chỉ thư",
+      appointed: "nhận vai trò",
+      "colleague-left": "một cán bộ khác của đơn vị thôi giữ vai trò",
+    },
+    by: (name: string) => `do ${name} ghi`,
+    approvedBy: (name: string) => `${name} đồng ý`,
+    byFile: "theo tệp danh bạ của người vận hành",
+    advice: "Nếu thấy điều gì không đúng, xin gọi số điện thoại ở cuối trang.",
+  },
+  en: {
+    title: `Changes to voters in the ${days} days before the session`,
+    kinds: {
+      address: "email address changed",
+      appointed: "appointed",
+      "colleague-left": "another officer of the unit left the role",
+    },
+    by: (name) => `entered by ${name}`,
+    approvedBy: (name) => `approved by ${name}`,
+    byFile: "by the operator’s registry file",
+    advice: "If anything looks wrong, call the number at the foot of the page.",
+  },
+});

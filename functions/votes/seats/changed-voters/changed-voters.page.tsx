@@ -1,0 +1,39 @@
+import { formatShortDate } from "../../../../schemas/values/dates.ts";
+import type { Session, VoterChange } from "../../../../schemas/votes/session.ts";
+import { Fold } from "../../../platform/components/fold.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { changedVoterMessages } from "./changed-voters.messages.ts";
+
+/** In a province's first month every voter is new, and the list would push the ballot out of sight. */
+const maxUnfoldedChanges = 6;
+
+export const ChangedVoters = ({ voterChanges = [] }: Pick<Session, "voterChanges">) => {
+  const messages = changedVoterMessages[usePageContext().language];
+  if (voterChanges.length === 0) return null;
+  const describe = ({ kind, day, by: [author, approver] }: VoterChange) =>
+    [
+      messages.kinds[kind],
+      formatShortDate(day),
+      author === undefined ? messages.byFile : messages.by(author),
+      ...(approver === undefined ? [] : [messages.approvedBy(approver)]),
+    ].join(", ");
+  return (
+    <Fold
+      title={messages.title}
+      result={String(voterChanges.length)}
+      open={
+        voterChanges.length <= maxUnfoldedChanges ||
+        voterChanges.some(({ kind }) => kind === "address")
+      }
+    >
+      <ul>
+        {voterChanges.map((change) => (
+          <li>
+            <strong>{change.name}</strong>: {describe(change)}
+          </li>
+        ))}
+      </ul>
+      <p>{messages.advice}</p>
+    </Fold>
+  );
+};

@@ -1,0 +1,45 @@
+import { seatRules } from "../../../../schemas/catalogue/seat-rules.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import type { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
+import { addSeconds, toLocalDate } from "../../../../schemas/values/dates.ts";
+import type { Voter, VoterChange } from "../../../../schemas/votes/session.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { findVoterChanges } from "./changed-voters.rules.ts";
+
+const eventsPerPage = 500;
+/** A proposal precedes its approval by up to five working days, which may span Tết. */
+const proposalDays = 21;
+
+/** Loads the recent changes to the voters of a session that is about to be stored. */
+export async function loadVoterChanges(
+  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
+  voters: readonly Voter[],
+): Promise<VoterChange[]> {
+  const { clock, registry } = deps;
+  const since = addSeconds(clock.now(), -seatRules.coolingOffDays * 86_400);
+  const organisationIds = [...new Set(voters.map(({ organisationId }) => organisationId))];
+  const [log, ...terms] = await Promise.all([
+    loadLogSince(deps, addSeconds(since, -proposalDays * 86_400)),
+    ...organisationIds.map((id) => registry.listSeatsByOrganisation(id)),
+  ]);
+  const changes = findVoterChanges(voters, terms.flat(), log, toLocalDate(since));
+  const authors = await registry.findPeople(changes.flatMap(({ byIds }) => byIds));
+  return changes.map(({ byIds, ...change }) => ({
+    ...change,
+    by: byIds.map((id) => authors.find((author) => author.id === id)?.name ?? id),
+  }));
+}
+
+async function loadLogSince(
+  { seatChanges }: Pick<Deps, "seatChanges">,
+  since: Instant,
+): Promise<SeatEvent[]> {
+  const newestFirst: SeatEvent[] = [];
+  let cursor: string | undefined;
+  do {
+    const { items, next } = await seatChanges.listEventPage(eventsPerPage, cursor);
+    newestFirst.push(...items.filter(({ at }) => at >= since));
+    cursor = items.some(({ at }) => at < since) ? undefined : next;
+  } while (cursor !== undefined);
+  return newestFirst.toReversed();
+}
