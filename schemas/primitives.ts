@@ -80,6 +80,10 @@ const cleanPasted = (text: string): string =>
 export const Line = z.string().transform((text) => toLine(cleanPasted(text)));
 export type Line = z.infer<typeof Line>;
 
+/** A quick test by which a list's lines are counted against its limit, before any is cleaned. */
+export const hasVisibleText = (text: string): boolean =>
+  /[^\s\p{C}\p{Default_Ignorable_Code_Point}]/u.test(text);
+
 /** An email address from user input. */
 export const Email = z.email().max(200);
 export type Email = z.infer<typeof Email>;

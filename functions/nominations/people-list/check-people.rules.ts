@@ -49,6 +49,7 @@ export type PersonProblem =
   | { readonly kind: "nominated-already" }
   | { readonly kind: "which-person"; readonly marks: readonly string[] }
   | { readonly kind: "same-position" }
+  | { readonly kind: "too-many-namesakes" }
   | { readonly kind: "listed-above"; readonly row: number };
 
 /** An invalid cell of the people spreadsheet: its address, its content and the problem. */

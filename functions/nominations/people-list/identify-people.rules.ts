@@ -1,5 +1,9 @@
 import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { normaliseForSearch, normalisePersonName } from "../../../schemas/values/normalise-text.ts";
+import {
+  mayBeSameSpelling,
+  normaliseForSearch,
+  normalisePersonName,
+} from "../../../schemas/values/normalise-text.ts";
 import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 import {
   firstOfName,
@@ -9,7 +13,7 @@ import {
   type UnitPeople,
 } from "../start/identify-nominee.rules.ts";
 import type { PeopleSheetRow } from "./check-people.rules.ts";
-import { peopleSheetText } from "./people-list.messages.ts";
+import { maxNamesakes, peopleSheetText } from "./people-list.messages.ts";
 
 /**
  * Decides for each row which of the unit's people of that name it means, as the form for one
@@ -25,8 +29,12 @@ export function identifyPeople(
   const winners = Map.groupBy(awarded, ({ name }) => normalisePersonName(name));
   return rows.map((row) => {
     const { nomineeName: name, position, whichPerson } = row.person;
+    // The row is compared with every namesake above it, so its limits come first.
+    if (row.errors.some(isIdentityTooLong)) return row;
     const key = normalisePersonName(name);
     const earlier = nominated.get(key) ?? [];
+    if (earlier.filter((other) => other.award === award).length >= maxNamesakes)
+      return { ...row, identityProblem: { kind: "too-many-namesakes" } };
     const people = { award, seasonNominations: earlier, awarded: winners.get(key) ?? [] };
     const { marks } = identifyPerson({ name, position }, noAnswer, people);
     const answers = whichPerson === undefined ? noAnswer : parseAnswer(whichPerson, marks);
@@ -53,15 +61,19 @@ export function identifyPeople(
   });
 }
 
+const isIdentityTooLong = ({ field, kind }: PeopleSheetRow["errors"][number]): boolean =>
+  kind === "too-long" && (field === "nomineeName" || field === "position");
+
 const noAnswer: NamesakeAnswers = { anotherPerson: false, whichPerson: undefined };
 
-/** Returns undefined if the cell names none of the choices. */
+/** Returns undefined if the cell names none of the choices, or several. */
 function parseAnswer(cell: string, marks: readonly string[]): NamesakeAnswers | undefined {
   const isNamed = (choice: string) => normaliseForSearch(choice) === normaliseForSearch(cell);
   const { first, another } = peopleSheetText.namesakeChoices;
   if (isNamed(another)) return { ...noAnswer, anotherPerson: true };
+  const [only, second] = marks.filter((mark) => mayBeSameSpelling(mark, cell));
   const whichPerson = isNamed(first)
     ? firstOfName
-    : (marks.find((mark) => mark === cell) ?? marks.find(isNamed));
+    : (marks.find((mark) => mark === cell) ?? (second === undefined ? only : undefined));
   return whichPerson === undefined ? undefined : { ...noAnswer, whichPerson };
 }

@@ -10,6 +10,9 @@ import type { PeopleColumn, PersonProblem } from "./check-people.rules.ts";
 /** Maximum number of people on one list. Larger groups are uploaded as several lists. */
 export const maxPeoplePerList = 1_000;
 
+/** The most people of one name that a list may bring a unit's nominees for one award to. */
+export const maxNamesakes = 30;
+
 const { fields, nameOfIndividual } = dossierMessages.vi;
 
 /**
@@ -69,6 +72,7 @@ export const bySheetMessages = defineMessages({
     listedAbove: (row: number) => `Người này đã có ở hàng ${row}; xóa một hàng`,
     whichPerson: (column: string, choices: string) =>
       `Chưa rõ đây là ai trong những người cùng họ tên của đơn vị. Ở cột “${column}” (thêm cột nếu chưa có), ghi một trong: ${choices}`,
+    tooManyNamesakes: `Đơn vị đã có ${maxNamesakes} người cùng họ tên này cho hình thức khen thưởng này; xem lại cột họ và tên có bị chép lặp không`,
     samePosition:
       "Một người trùng họ tên đã ghi chức vụ này. Nếu là người khác, hãy ghi rõ hơn chức vụ, ví dụ thêm tổ hoặc năm sinh; nếu là người đó, để trống ô này",
     checked: (count: number) => `Danh sách có ${count} người`,
@@ -126,6 +130,7 @@ export const bySheetMessages = defineMessages({
     listedAbove: (row) => `This person is already in row ${row}; remove one of the rows`,
     whichPerson: (column, choices) =>
       `It is unclear which of the unit’s people of this name is meant. In the column “${column}” (add it if it is missing), write one of these for the first person, an earlier position or another person: ${choices}`,
+    tooManyNamesakes: `The unit already has ${maxNamesakes} people of this name for this award; check whether the name was copied down the column`,
     samePosition:
       "A person of this name already has this position. For another person, add a team or year of birth to it; for the same person, leave this cell empty",
     checked: (count) => `${count} people are on the list`,
@@ -176,6 +181,7 @@ export const formatPersonProblem = (problem: PersonProblem, language: Language):
   if (problem.kind === "nominated-already") return messages.nominated;
   if (problem.kind === "listed-above") return messages.listedAbove(problem.row);
   if (problem.kind === "same-position") return messages.samePosition;
+  if (problem.kind === "too-many-namesakes") return messages.tooManyNamesakes;
   if (problem.kind === "which-person") {
     const {
       heads,

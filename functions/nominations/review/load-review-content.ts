@@ -60,7 +60,6 @@ async function loadRegistryFacts(
   { registry }: Pick<Deps, "registry">,
   { link, nomination, stage }: ReviewContext,
 ) {
-  const { kind, name, organisationId } = nomination.nominee;
   const seasonAndOwner = Promise.all([
     registry.findSeason(nomination.seasonId),
     registry.findOrganisation(nomination.ownerId),
@@ -70,7 +69,7 @@ async function loadRegistryFacts(
     seasonAndOwner.then((found) => findSignedPledge({ registry }, ...found)),
     registry.findPerson(link.personId),
     registry.findOrganisation(stage.holder.organisationId),
-    loadPastAwards({ registry }, { kind, name, organisationId }),
+    loadPastAwards({ registry }, nomination.nominee),
   ]);
   return { season, owner, pledge, person, body, history };
 }

@@ -2,13 +2,8 @@ import type { Language } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
-import {
-  type BlocYear,
-  blocLimits,
-  blocNameKey,
-  findSizeProblem,
-  hasSameMembers,
-} from "./bloc.rules.ts";
+import { type BlocYear, blocLimits, findSizeProblem, hasSameMembers } from "./bloc.rules.ts";
+import { mayBeSameBloc } from "./bloc-names.rules.ts";
 import { blocMessages } from "./blocs.messages.ts";
 
 type Named = Pick<Organisation, "id" | "name">;
@@ -70,8 +65,7 @@ export function checkBloc(
   const isSame = before && !bloc.dissolved && hasSameMembers(before, bloc);
   if (!isSame && lockedIds.has(bloc.id)) return { members: messages.voted };
   if (bloc.dissolved) return undefined;
-  if (others.some(({ name }) => blocNameKey(name) === blocNameKey(bloc.name)))
-    return { name: messages.taken };
+  if (others.some(({ name }) => mayBeSameBloc(name, bloc.name))) return { name: messages.taken };
   if (!before && blocs.length >= blocLimits.maxPerYear) return { name: messages.many };
   const elsewhere = others.flatMap(({ name, members }) =>
     bloc.members

@@ -1,6 +1,5 @@
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
-import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 
 export const blocLimits = {
   minMembers: 2,
@@ -22,29 +21,6 @@ export type BlocYear = {
 
 export const hasBlocVote = ({ awards }: Season): boolean =>
   awards.some((code) => isAwardCode(code) && getAward(code).perCluster);
-
-/** A spreadsheet's column often holds only "1" or "Nông nghiệp". */
-export const toBlocName = (text: string): string =>
-  /^(?:khoi|cum)\b/u.test(normaliseForSearch(text)) ? text : `Khối ${text}`;
-
-/** "Khối thi đua số 01" and "khoi 1" name one bloc. */
-export const blocNameKey = (name: string): string =>
-  normaliseForSearch(toBlocName(name))
-    .replace(/^khoi (?:thi dua )?(?:so (?=\d))?/u, "")
-    .replaceAll(/\b0+(?=\d)|[^a-z\d]/gu, "");
-
-/** The id follows from the name, so that next year's bloc of that name is offered this year's scale. */
-export function newBlocId(
-  { allianceId, blocs }: Pick<BlocYear, "allianceId" | "blocs">,
-  name: string,
-  sha256: (text: string) => string,
-): string {
-  const prefix = allianceId.slice(0, 60).replace(/-$/u, "");
-  for (let attempt = 0; ; attempt += 1) {
-    const id = `${prefix}-${sha256(`${allianceId} ${blocNameKey(name)} ${attempt}`).slice(0, 10)}`;
-    if (!blocs.some((bloc) => bloc.id === id)) return id;
-  }
-}
 
 export const hasSameMembers = (a: Cluster, b: Cluster): boolean =>
   a.leader === b.leader &&

@@ -1,6 +1,9 @@
-import { Line } from "../../../schemas/primitives.ts";
+import { hasVisibleText, Line } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
-import { isRegistrationNumber } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
+import {
+  isRegistrationNumber,
+  matchUnits,
+} from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import * as providers from "../../adapters/providers.ts";
@@ -17,7 +20,8 @@ import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 import { findReviewedAlliance, parseBlocYear, saveBlocs } from "./bloc-alliance.ts";
 import { blocForm, checkBloc } from "./bloc-form.rules.ts";
 import { BlocPage } from "./bloc.page.tsx";
-import { blocLimits, hasSameMembers, newBlocId } from "./bloc.rules.ts";
+import { blocLimits, hasSameMembers } from "./bloc.rules.ts";
+import { newBlocId } from "./bloc-names.rules.ts";
 import { blocMessages } from "./blocs.messages.ts";
 import { loadBlocYear } from "./load-bloc-year.ts";
 
@@ -111,9 +115,9 @@ async function findTypedUnits(
 ): Promise<{ readonly units: Organisation[]; readonly unknown: string | undefined }> {
   const lines = (text ?? "")
     .split("\n")
-    .map((line) => Line.parse(line).slice(0, 200))
-    .filter((line) => line !== "")
-    .slice(0, blocLimits.maxMembers + 1);
+    .filter(hasVisibleText)
+    .slice(0, blocLimits.maxMembers + 1)
+    .map((line) => Line.parse(line).slice(0, 200));
   const found = await mapInBatches(lines, async (name) => {
     const typed = {
       name,
@@ -122,7 +126,7 @@ async function findTypedUnits(
     };
     const similar = await registry.listSimilarUnits(typed, toLocalDate(clock.now()));
     const units = (await registry.findOrganisations(similar.map(({ id }) => id))).filter(
-      isEditableOrganisation,
+      (unit) => isEditableOrganisation(unit) && matchUnits(unit, typed) !== "letters",
     );
     const exact = units.filter((unit) => unit.name === name);
     const [unit, second] = exact.length > 0 ? exact : units;

@@ -96,12 +96,13 @@ export const toEntryInput = (entry: EarlierAward) => ({
 });
 
 /** Prefills the form from a line of a dossier: `Bằng khen, 2019, 178/QĐ-UBND ngày 08/5/2019`. */
-export function parseDeclaredAward({ kind, name }: Nominee, line: string): FieldInput {
+export function parseDeclaredAward({ kind, name, namesake }: Nominee, line: string): FieldInput {
   const [title = ""] = line.split(/[,;(]| (?:năm )?(?=\d{4}\b)/u);
   const award = resolveAwardName(title.trim());
   return {
     who: kind,
     name: kind === "individual" ? name : undefined,
+    namesake,
     ...(isAwardCode(award) ? { award } : award !== "" && { award: "other", otherAward: award }),
     year: /(?<![\d/])(?:19|20)\d\d(?![\d/])/u.exec(line)?.[0],
     number: decisionNumberPattern.exec(line)?.[0],

@@ -179,20 +179,19 @@ const checkDuplicates = (
   candidate: Pick<Organisation, "name" | "province" | "registrationNumber">,
   { before, context, report }: DuplicateCheckOptions,
 ) => {
-  const { byName, byNumber, namesSeen, numbersSeen, idsInSheet } = context;
+  const { byName, byNumber, listRowsAbove, numbersSeen, idsInSheet } = context;
   const { name, province, registrationNumber } = candidate;
   const number = registrationNumber === undefined ? "" : numberKey(province, registrationNumber);
   const key = nameKey(province, name);
-  const earlierRows = namesSeen.get(key) ?? [];
   // Registered namesakes were told apart when they were added.
   const isRegistered = before?.name === name && before.registrationNumber === registrationNumber;
-  const rivals = earlierRows.filter((row) => !(isRegistered && row.isRegistered));
+  const rivals = listRowsAbove(key, { ...candidate, isRegistered }).filter(
+    (row) => !(isRegistered && row.isRegistered),
+  );
   const isNameTwice = rivals.some((row) => matchUnits(row, candidate) === "name");
   const isNumberTwice = numbersSeen.has(number);
   if (isNameTwice) report("name", "name-twice");
   if (isNumberTwice) report("number", "number-twice");
-  earlierRows.push({ ...candidate, isRegistered });
-  namesSeen.set(key, earlierRows);
   if (number !== "") numbersSeen.add(number);
   if (isRegistered || isNameTwice || isNumberTwice) return {};
 

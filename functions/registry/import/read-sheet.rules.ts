@@ -47,6 +47,7 @@ export type SheetProblem =
   | BlocSizeProblem
   | "bloc-name"
   | "bloc-two"
+  | "bloc-unclear"
   | "bloc-voted"
   | "bloc-many"
   | "leader-left"

@@ -1,15 +1,8 @@
 import type { Cluster } from "../../../schemas/registry/registry.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { isPrintable } from "../../../schemas/values/printable.ts";
-import {
-  type BlocYear,
-  blocLimits,
-  blocNameKey,
-  findSizeProblem,
-  hasSameMembers,
-  newBlocId,
-  toBlocName,
-} from "../blocs/bloc.rules.ts";
+import { type BlocYear, blocLimits, findSizeProblem, hasSameMembers } from "../blocs/bloc.rules.ts";
+import { blocNameKey, newBlocId, resolveBlocNames, toBlocName } from "../blocs/bloc-names.rules.ts";
 import type { RowChange } from "./check-sheet.rules.ts";
 import type { InvalidSheetCell, SheetProblem, SheetRow } from "./read-sheet.rules.ts";
 
@@ -22,9 +15,11 @@ const roleNames: Readonly<Record<Role, RegExp>> = {
 };
 
 const parseRole = (text: string): Role | undefined =>
-  (["leader", "deputy", "member"] as const).find((role) =>
-    roleNames[role].test(normaliseForSearch(text)),
-  );
+  text === ""
+    ? undefined
+    : (["leader", "deputy", "member"] as const).find((role) =>
+        roleNames[role].test(normaliseForSearch(text)),
+      );
 
 /** Dashes and "không" say that there is nothing to enter. */
 const isBlank = (text: string): boolean => /^(?:[-–—]*|không)$/iu.test(text);
@@ -33,6 +28,8 @@ const namesTwoBlocs = /;|kh[ốo]i.+kh[ốo]i|\d ?(?:[,&+]|và) ?\d/iu;
 /** A bloc while the rows are applied to it. */
 type Draft = {
   bloc: Cluster;
+  /** Stands in for `bloc.members`, which would be copied for every row. */
+  readonly members: Set<string>;
   /** The last row that changed it, where an error about the whole bloc is shown. */
   changedBy?: SheetRow;
   /** The row that moved its leader away. */
@@ -59,18 +56,26 @@ export function planSheetBlocs(
   const report: Report = (row, column, problem) => {
     wrong.push({ cell: row.at(column), found: row[column], problem });
   };
-  const drafts = stored.blocs.map((bloc): Draft => ({ bloc, namedRoles: new Set() }));
-  const byName = new Map(drafts.map((draft) => [blocNameKey(draft.bloc.name), draft]));
+  const drafts = stored.blocs.map(toDraft);
+  const byName = new Map(drafts.map((draft) => [draft.bloc.name, draft]));
   const byMember = new Map(drafts.flatMap((draft) => draft.bloc.members.map((id) => [id, draft])));
+  const typed = [...new Set(changes.map(({ row }) => row.bloc))].filter((text) => !isBlank(text));
+  const problems = new Map(typed.map((text) => [text, findNameProblem(text)]));
+  const names = resolveBlocNames(
+    typed.filter((text) => !problems.get(text)),
+    [...byName.keys()],
+  );
   const findOrAdd = (text: string): Draft => {
-    const found = byName.get(blocNameKey(text));
+    const found = byName.get(text);
     if (found) return found;
-    const id = newBlocId(stored, text, sha256);
-    const draft: Draft = {
-      bloc: { id, allianceId, year, name: toBlocName(text), members: [], leader: allianceId },
-      namedRoles: new Set(),
-    };
-    byName.set(blocNameKey(text), draft);
+    // A bloc beyond the limit is refused, so it needs no id.
+    const id =
+      drafts.length < blocLimits.maxPerYear
+        ? newBlocId({ allianceId, blocs: drafts.map(({ bloc }) => bloc) }, text, sha256)
+        : "";
+    const name = toBlocName(text);
+    const draft = toDraft({ id, allianceId, year, name, members: [], leader: allianceId });
+    byName.set(text, draft);
     drafts.push(draft);
     return draft;
   };
@@ -78,19 +83,25 @@ export function planSheetBlocs(
     row,
     organisation: { id },
   } of changes) {
-    const problem = isBlank(row.bloc) ? undefined : findNameProblem(row.bloc);
-    if (problem) {
-      report(row, "bloc", problem);
+    const name = names.get(row.bloc);
+    if (name === undefined && !isBlank(row.bloc)) {
+      report(row, "bloc", problems.get(row.bloc) ?? "bloc-unclear");
       continue;
     }
     const current = byMember.get(id);
-    const target = isBlank(row.bloc) ? current : findOrAdd(row.bloc);
+    const target = name === undefined ? current : findOrAdd(name);
     if (target && target !== current) moveUnit(id, row, current, target);
     applyRole(id, row, target, report);
   }
   const blocs = drafts.flatMap((draft, index) => finishDraft(draft, index, stored, report) ?? []);
   return { blocs, wrong };
 }
+
+const toDraft = (bloc: Cluster): Draft => ({
+  bloc,
+  members: new Set(bloc.members),
+  namedRoles: new Set(),
+});
 
 function findNameProblem(text: string): SheetProblem | undefined {
   if (namesTwoBlocs.test(text)) return "bloc-two";
@@ -104,13 +115,11 @@ function findNameProblem(text: string): SheetProblem | undefined {
 function moveUnit(id: string, row: SheetRow, from: Draft | undefined, to: Draft): void {
   if (from) {
     if (from.bloc.leader === id) from.leftBy = row;
-    from.bloc = {
-      ...withoutRole(from.bloc, id),
-      members: from.bloc.members.filter((member) => member !== id),
-    };
+    from.bloc = withoutRole(from.bloc, id);
+    from.members.delete(id);
     from.changedBy = row;
   }
-  to.bloc = { ...to.bloc, members: [...to.bloc.members, id] };
+  to.members.add(id);
   to.changedBy = row;
 }
 
@@ -139,11 +148,12 @@ function applyRole(id: string, row: SheetRow, draft: Draft | undefined, report: 
 }
 
 function finishDraft(
-  { bloc, changedBy, leftBy, namedRoles }: Draft,
+  { members, changedBy, leftBy, namedRoles, ...draft }: Draft,
   index: number,
   { blocs, lockedIds, places }: BlocYear,
   report: Report,
 ): Cluster | undefined {
+  const bloc = { ...draft.bloc, members: [...members] };
   const before = blocs.find(({ id }) => id === bloc.id);
   if (!changedBy || (before && hasSameMembers(before, bloc))) return undefined;
   if (lockedIds.has(bloc.id)) report(changedBy, "bloc", "bloc-voted");

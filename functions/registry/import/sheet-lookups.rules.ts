@@ -1,7 +1,6 @@
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { type Organisation } from "../../../schemas/registry/registry.ts";
 import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
-import type { UnitIdentity } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { editableOrganisationKinds } from "../organisations/organisation.rules.ts";
 import {
@@ -9,6 +8,7 @@ import {
   normaliseUnitName,
 } from "../../../schemas/values/normalise-text.ts";
 import type { SheetRow } from "./read-sheet.rules.ts";
+import { trackRowsAbove } from "./rows-above.rules.ts";
 
 /** The registry data that an uploaded spreadsheet is validated against. */
 export type RegistrySnapshot = {
@@ -36,11 +36,11 @@ export const numberKey = (province: string, number: string) =>
 
 /** Memoises a lookup: tens of thousands of rows share only a few distinct values. */
 const memoise = <Value>(compute: (text: string) => Value) => {
-  const cache = new Map<string, Value>();
+  const cache = new Map<string, { readonly value: Value }>();
   return (text: string): Value => {
-    const found = cache.get(text) ?? compute(text);
+    const found = cache.get(text) ?? { value: compute(text) };
     cache.set(text, found);
-    return found;
+    return found.value;
   };
 };
 
@@ -74,7 +74,7 @@ export const buildLookups = (
   ),
   idsInSheet: new Set(rows.map(({ id }) => id)),
   idsSeen: new Set<string>(),
-  namesSeen: new Map<string, (UnitIdentity & { readonly isRegistered: boolean })[]>(),
+  listRowsAbove: trackRowsAbove(),
   numbersSeen: new Set<string>(),
 });
 

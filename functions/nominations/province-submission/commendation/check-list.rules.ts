@@ -1,10 +1,10 @@
 import type { Nominee } from "../../../../schemas/nominations/nomination.ts";
 import type { Organisation } from "../../../../schemas/registry/registry.ts";
-import { isSamePosition } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import {
   mayBeSameSpelling,
   normalisePersonName,
   normaliseRegistrationNumber,
+  normaliseUnitForMatch,
   normaliseUnitName,
 } from "../../../../schemas/values/normalise-text.ts";
 import { isPrintable } from "../../../../schemas/values/printable.ts";
@@ -43,7 +43,7 @@ export function createUnitFinder(organisations: readonly Organisation[]): UnitFi
 export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder) {
   const listed: Listed[] = [];
   const faults: ListFault[] = [];
-  const namesakes = new Map<string, Nominee[]>();
+  const positionsByName = new Map<string, Set<string>>();
   for (const row of rows) {
     const nominee = readNominee(row, findUnits);
     const merit = normaliseMerit(row.merit);
@@ -56,13 +56,14 @@ export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder) {
     ];
     if ("kind" in nominee) {
       const key = `${nominee.organisationId} ${normalisePersonName(nominee.name)}`;
-      const earlier = namesakes.get(key) ?? [];
-      if (earlier.some(({ position }) => isSamePosition(position, nominee.position)))
-        found.push(["name", "repeated"]);
-      namesakes.set(key, [...earlier, nominee]);
+      const positions = positionsByName.get(key) ?? new Set();
+      const isFirst = positions.size === 0;
+      const position = normaliseUnitForMatch(nominee.position ?? "");
+      if (positions.has(position)) found.push(["name", "repeated"]);
+      positionsByName.set(key, positions.add(position));
       listed.push({
         award: "COMMENDATION",
-        nominee: earlier.length > 0 ? { ...nominee, namesake: nominee.position } : nominee,
+        nominee: isFirst ? nominee : { ...nominee, namesake: nominee.position },
         ...(merit !== "" && { merit }),
       });
     }

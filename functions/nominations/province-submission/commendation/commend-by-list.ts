@@ -1,5 +1,4 @@
 import { Slug } from "../../../../schemas/primitives.ts";
-import { maxSubmissionEntries } from "../../../../schemas/submissions/province-submission.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { nameCharacters } from "../../../../schemas/values/printable.ts";
 import { defineForm, withErrors } from "../../../platform/forms/form.rules.ts";
@@ -82,8 +81,8 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
     table.outcome === "read"
       ? table.rows.map(fromSheetRow)
       : parseListLines(typed, (name) => findUnits(name).length > 0, messages.line);
+  if (!rows) return show({ linesError: messages.unread["too-many"] });
   if (rows.length === 0) return show({ linesError: messages.noList });
-  if (rows.length > maxSubmissionEntries) return show({ linesError: messages.unread["too-many"] });
   // A browser forgets the chosen file, so its rows come back as lines.
   const lines = table.outcome === "read" ? formatListLines(rows) : typed;
   const { listed, faults } = checkListRows(rows, findUnits);

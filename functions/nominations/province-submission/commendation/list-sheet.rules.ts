@@ -1,5 +1,5 @@
 import type { Workbook } from "../../../../schemas/documents/workbook.ts";
-import { Line } from "../../../../schemas/primitives.ts";
+import { hasVisibleText, Line } from "../../../../schemas/primitives.ts";
 import { maxSubmissionEntries } from "../../../../schemas/submissions/province-submission.ts";
 import type { SheetDataRow, TableSpec } from "../../../platform/pure/tables/rows-by-header.ts";
 import { peopleTable } from "../../people-list/people-sheet.rules.ts";
@@ -75,29 +75,42 @@ export const fromSheetRow = ({ text, at }: SheetDataRow<ListColumn>): ListRow =>
   at,
 });
 
+const listMarker = /^\s*(?:\d{1,3}[.)]\s|\d{1,3}\t|[-+•]\s)/u;
+
 /**
  * Parses lines whose parts are separated by semicolons, or by tabs if they were pasted from a
- * spreadsheet. After a unit's name comes its merit, which may contain semicolons.
+ * spreadsheet. After a unit's name comes its merit, which may contain semicolons. Returns undefined,
+ * without parsing any line, if there are too many.
  */
-export const parseListLines = (
+export function parseListLines(
   text: string,
   isUnit: (name: string) => boolean,
   nameLine: (number: number) => string,
-): ListRow[] =>
-  text.split(/\r\n?|\n/u).flatMap((line, index): ListRow[] => {
-    const parts = line
-      .replace(/^\s*(?:\d{1,3}[.)]\s|\d{1,3}\t|[-+•]\s)/u, "")
-      .split(line.includes("\t") ? "\t" : ";")
-      .map((part) => Line.parse(part));
-    if (parts.every((part) => part === "")) return [];
-    const [name = "", unit = "", position = "", ...rest] = parts;
-    const at = () => nameLine(index + 1);
-    const join = (texts: readonly string[]) => texts.filter(Boolean).join("; ");
-    const hasAllColumns = rest.length > 0 && (position === "" || line.includes("\t"));
+): ListRow[] | undefined {
+  const lines: { readonly line: string; readonly number: number }[] = [];
+  for (const [index, line] of text.split(/\r\n?|\n/u).entries()) {
+    if (!hasVisibleText(line.replace(listMarker, "").replaceAll(";", ""))) continue;
+    if (lines.length === maxSubmissionEntries) return undefined;
+    lines.push({ line, number: index + 1 });
+  }
+  return lines.map(({ line, number }): ListRow => {
+    const parts = line.replace(listMarker, "").split(line.includes("\t") ? "\t" : ";");
+    const [name = "", unit = "", position = ""] = parts.slice(0, 3).map((part) => Line.parse(part));
+    const at = () => nameLine(number);
+    const joinFrom = (start: number) =>
+      Line.parse(
+        parts
+          .slice(start)
+          .filter(hasVisibleText)
+          .map((part) => part.trim())
+          .join("; "),
+      );
+    const hasAllColumns = parts.length > 3 && (position === "" || line.includes("\t"));
     return isUnit(name) && !hasAllColumns && !isUnit(unit)
-      ? [{ name, unit: "", position: "", merit: join(parts.slice(1)), at }]
-      : [{ name, unit, position, merit: join(rest), at }];
+      ? { name, unit: "", position: "", merit: joinFrom(1), at }
+      : { name, unit, position, merit: joinFrom(3), at };
   });
+}
 
 /** Writes rows as lines that `parseListLines` reads, so that an upload can be corrected in place. */
 export const formatListLines = (rows: readonly ListRow[]): string =>

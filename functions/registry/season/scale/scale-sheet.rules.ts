@@ -65,7 +65,9 @@ export const parseScaleSheet = (rows: readonly SheetDataRow<ScaleColumn>[]): Sca
     at,
   }));
   const named: { readonly id: string; readonly name: string }[] = [];
-  for (const { name } of dataRows) named.push({ id: idForName(name, named), name });
+  // Every pair of names is compared, so one that is refused as too long is cut first.
+  for (const name of dataRows.map((row) => row.name.slice(0, maxCellLength)))
+    named.push({ id: idForName(name, named), name });
   const ids = named.map(({ id }) => id);
   const wrong = dataRows.flatMap((row, index): InvalidCell[] => {
     const cellError = (column: ScaleColumn, problem: InvalidCell["problem"]) => ({

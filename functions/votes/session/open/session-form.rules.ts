@@ -1,5 +1,5 @@
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
-import { type Instant, Line, LocalDate } from "../../../../schemas/primitives.ts";
+import { hasVisibleText, type Instant, Line, LocalDate } from "../../../../schemas/primitives.ts";
 import type { Season } from "../../../../schemas/registry/registry.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import { addSeconds, toLocalDate } from "../../../../schemas/values/dates.ts";
@@ -79,9 +79,12 @@ export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSes
   return { outcome: "complete", opensAt: opensAt > now ? opensAt : now, closesAt, agenda, form };
 };
 
+/** Stops after the first line that exceeds the limit. */
 const parseAgendaLines = (formInput: string): string[] =>
   formInput
     .split(/\r?\n/u)
+    .filter(hasVisibleText)
+    .slice(0, sessionRules.maxAgendaLines + 1)
     .map((line) => Line.parse(line))
     .filter((line) => line !== "");
 

@@ -12,6 +12,7 @@ import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { Organisation } from "../../../../schemas/registry/registry.ts";
 import { describeDocumentData } from "../../../../schemas/rules/decisions/produced-document.rules.ts";
 import { aProvincialSeason } from "../../../support/a-provincial-season.ts";
+import { countNormalisations } from "../../../support/count-normalisations.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
@@ -24,7 +25,7 @@ const units = [
   Organisation.parse({ ...unit, kind: "cooperative", province: "Bình Sơn", from: "2010-01-01" }),
 );
 const findUnits = createUnitFinder(units);
-const parse = (text: string) => parseListLines(text, (name) => findUnits(name).length > 0, String);
+const parse = (text: string) => parseListLines(text, (name) => findUnits(name).length > 0, String)!;
 const check = (text: string) => checkListRows(parse(text), findUnits);
 const sen = { kind: "collective", name: "HTX Hương Sen", organisationId: "sen" };
 const an = { kind: "individual", name: "Lê An", position: "Giám đốc", organisationId: "sen" };
@@ -63,6 +64,30 @@ it.each([
 it("tells two people of one name apart by their position", () => {
   const { listed } = check("Lê An; HTX Hương Sen; Giám đốc\nLê An; HTX Hương Sen; Thủ kho");
   expect(listed.map(({ nominee }) => nominee.namesake)).toEqual([undefined, "Thủ kho"]);
+});
+
+it("refuses more than 400 lines before it reads any, and does not count empty ones", () => {
+  const refuse = () => {
+    expect(parse("a\n".repeat(401))).toBeUndefined();
+  };
+  expect(countNormalisations(refuse)).toBe(0);
+  expect(parse("a\n ; ;\n1. \n\u200b\n".repeat(400))).toHaveLength(400);
+});
+
+it.each([
+  ["empty lines", (count: number) => `${";\n".repeat(count)}a`],
+  ["the parts of a line", (count: number) => "a;".repeat(count)],
+])("does no more work for ten times %s", (_what, makeText) => {
+  const [few, many] = [40, 400].map((count) => countNormalisations(() => parse(makeText(count))));
+  expect(many).toBe(few);
+});
+
+it("checks ten times the people of one name in about ten times the work", () => {
+  const [few = 0, many = 0] = [40, 400].map((length) => {
+    const lines = Array.from({ length }, (_, index) => `Lê An; HTX Hương Sen; Tổ ${index}`);
+    return countNormalisations(() => check(lines.join("\n")));
+  });
+  expect(many).toBeLessThan(12 * few);
 });
 
 const { decision, certificates } = buildCommendationDocuments({

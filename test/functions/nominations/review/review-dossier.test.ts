@@ -2,6 +2,8 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { handleStageTimeout } from "../../../../functions/nominations/stages/wait.ts";
+import type { Nominee } from "../../../../schemas/nominations/nomination.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -315,4 +317,17 @@ describe("an appraisal", () => {
     expect(textOf(reply.body)).toContain("từ 0 đến 100");
     expect((await deps.stage(number)).answer).toBeUndefined();
   });
+});
+
+it("shows a nominee's own earlier awards, not those of a namesake in the unit", async () => {
+  const person = { kind: "individual", name: "Lê An", organisationId: "htx-po-ko" } as const;
+  const medal = { organisationId: "htx-po-ko", award: "MEDAL_COOP", nominee: "Lê An", year: 2013 };
+  await deps.importRegistryFile(RegistryFile.parse({ pastAwards: [medal] }));
+  const readReviewOf = async (nominee: Nominee) => {
+    number += 1;
+    await deps.nominate(number, { nominee });
+    return textOf((await openReview(undefined, deps.tokens("lan", number).at(-1))).body);
+  };
+  expect(await readReviewOf(person)).toContain("2013");
+  expect(await readReviewOf({ ...person, namesake: "Thủ kho" })).not.toContain("2013");
 });

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { loadPastAwards } from "../../../../functions/nominations/eligibility/past-awards.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "../../../../functions/nominations/submit/submit-nomination.ts";
+import { parseDeclaredAward } from "../../../../functions/registry/earlier-awards/entry-form.rules.ts";
 import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { aBallotRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -185,4 +186,9 @@ it("adds to a repeated name only the facts that differ", () => {
     `${name} (Gia Lai)`,
     "Nguyễn Văn Hưng",
   ]);
+});
+
+it("prefills a declared award with the mark of the person who declared it", () => {
+  const nominee = { kind: "individual", name, organisationId, namesake: "Thủ kho" } as const;
+  expect(parseDeclaredAward(nominee, "Giấy khen, 2020")).toMatchObject({ namesake: "Thủ kho" });
 });

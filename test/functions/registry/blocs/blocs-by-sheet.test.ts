@@ -164,3 +164,40 @@ it("confirms an award in another province without first writing a pending import
   await deps.registrySheets.resumeImport(10);
   expect(await listBlocs()).toHaveLength(1);
 });
+
+it.each([
+  ["Khối 1.1", "Khối 11", "1-1"],
+  ["Khối Đông", "Khối Đồng", "ĐÔNG"],
+])("keeps %s and %s apart, under the same ids in a later sheet", async (one, other, retyped) => {
+  await start([]);
+  await commit(range(1, 8).map((unit) => row(unit, unit <= 4 ? one : other)));
+  const before = await listBlocs();
+  expect(before.map(({ name }) => name).sort()).toEqual([one, other].sort());
+
+  await commit([row(9, retyped)]);
+  const after = await listBlocs();
+  expect(after.map(({ id }) => id)).toEqual(before.map(({ id }) => id));
+  expect(after.find(({ members }) => members.includes("mau-9"))?.name).toBe(one);
+});
+
+it("takes a name without accents for the only bloc that it can mean, and asks if there are two", async () => {
+  await start([]);
+  await commit([row(1, "khoi dong"), ...range(2, 4).map((unit) => row(unit, "Đông"))]);
+  expect(await listBlocs()).toMatchObject([{ name: "Khối Đông", members: { length: 4 } }]);
+
+  const { status, page } = await sheet.upload("lan", [
+    row(9, "Khoi Dong"),
+    ...range(5, 8).map((unit) => row(unit, "Đồng")),
+  ]);
+  expect([status, parsePage({ status, body: page }).text]).toEqual([
+    422,
+    expect.stringMatching(/J2.*có thể là nhiều khối/u),
+  ]);
+});
+
+it("derives a new bloc's id as earlier releases did, so that it is offered last year's scale", async () => {
+  await start([]);
+  await commit(range(1, 4).map((unit) => row(unit, "Đông 1.1")));
+  const id = `lm-kon-tum-${deps.hasher("lm-kon-tum dong11 0").slice(0, 10)}`;
+  expect(await listBlocs()).toMatchObject([{ id }]);
+});

@@ -17,6 +17,7 @@ import { findStageWork } from "../../../../functions/work/kinds.rules.ts";
 import { loadDossiers } from "../../../../functions/work/records/load-dossiers.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { passOnIfSilent } from "../../../../functions/work/reminders/pass-on.ts";
+import { normaliseForSearch } from "../../../../schemas/values/normalise-text.ts";
 import {
   aBloc,
   blocFixture,
@@ -241,4 +242,12 @@ it("moves blocs and their locked scales to the successor of a merged alliance", 
   expect(await deps.registry.listScales(2022, "lm-gia-lai")).toMatchObject([
     { criteria: [criterion], used: true },
   ]);
+});
+
+it("adds a typed unit only if its accents fit", async () => {
+  deps = await blocFixture({ blocs: twoBlocs });
+  const otherAccents = unitName(11).replace(/ẫ/u, "ầ");
+  expect(otherAccents).not.toBe(unitName(11));
+  expect((await edit({ added: otherAccents })).status).toBe(422);
+  expect((await edit({ added: normaliseForSearch(unitName(11)) })).status).toBe(303);
 });
