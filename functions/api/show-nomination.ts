@@ -76,7 +76,7 @@ const releasedTitles: Partial<Record<NominationEvent["kind"], Record<Language, s
 };
 
 const toTimelineItem = (
-  { kind, title, lines, ...entry }: NominationTimelineEntry,
+  { kind, title, lines, isDayOnly: _isDayOnly, ...entry }: NominationTimelineEntry,
   language: Language,
 ): NominationResponse["timeline"][number] => ({
   ...entry,

@@ -32,6 +32,12 @@ export type DossierFileStore = {
     returnTo: string,
     replaces?: string,
   ) => Promise<UploadForm>;
+  /** Creates a form for the files of a unit's answer to a question. */
+  readonly createAnswerUploadForm: (
+    nominationId: Id,
+    question: number,
+    returnTo: string,
+  ) => Promise<UploadForm>;
   /** Parses the S3 key of an upload. Returns undefined if it is not a dossier upload key. */
   readonly parseUploadKey: (key: string) => UploadTarget | undefined;
   /**

@@ -15,7 +15,7 @@ import { AnswerObjectionLink } from "../nominations/dossier/view/questions.page.
 import { UnpledgedNotice } from "../nominations/dossier/view/unpledged.page.tsx";
 import { UnlistedNotice } from "../nominations/dossier/view/unlisted.page.tsx";
 import { filesOfVersion } from "../nominations/documents/file-order.rules.ts";
-import { QuestionsSection, OpenQuestionNotice } from "./questions-section.page.tsx";
+import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-section.page.tsx";
 import { HistoryCard } from "./timeline/history.page.tsx";
 import { DossierTasks, DossierTasksFold } from "./dossier-tasks.page.tsx";
 import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";

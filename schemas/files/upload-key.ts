@@ -8,6 +8,8 @@ export type UploadTarget = {
   readonly formId: Id;
   /** The id of the file to replace, or `"all"`. Undefined adds the file. */
   readonly replaces?: string | undefined;
+  /** The number of the question whose answer the file belongs to. It then stays out of the dossier. */
+  readonly question?: number | undefined;
   /** The position among files chosen together. Their checks may finish in any order. */
   readonly index: number;
 };
@@ -20,14 +22,20 @@ export const buildUploadKey = ({
   slot,
   formId,
   replaces,
+  question,
 }: Omit<UploadTarget, "index">): string =>
-  `incoming/${nominationId}/${slot}/${formId}${replaces === undefined ? "" : `/replace/${replaces}`}`;
+  [
+    `incoming/${nominationId}/${slot}/${formId}`,
+    ...(replaces === undefined ? [] : [`replace/${replaces}`]),
+    ...(question === undefined ? [] : [`answer/${question}`]),
+  ].join("/");
 
-const keyPattern = /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+))?(?:\/(\d{1,3}))?$/;
+const keyPattern =
+  /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+)|\/answer\/(\d{1,3}))?(?:\/(\d{1,3}))?$/;
 
 /** Parses an S3 key. Returns undefined if it is not an upload to a dossier or list. */
 export const parseUploadKey = (key: string): UploadTarget | undefined => {
-  const [, nominationId = "", slot = "", formId = "", replaces, index = "0"] =
+  const [, nominationId = "", slot = "", formId = "", replaces, question, index = "0"] =
     keyPattern.exec(key) ?? [];
   if (!isSlot(slot) || !Id.safeParse(nominationId).success || !Id.safeParse(formId).success) {
     return undefined;
@@ -37,6 +45,7 @@ export const parseUploadKey = (key: string): UploadTarget | undefined => {
     slot,
     formId,
     replaces,
+    ...(question !== undefined && { question: Number(question) }),
     index: Number(index),
   };
 };

@@ -61,6 +61,8 @@ export const MailKind = z.enum([
   "first-administrator",
   "question-asked",
   "question-answered",
+  "council-asked",
+  "council-answered",
   "office-asked",
   "objection-code",
   "objection-raised",

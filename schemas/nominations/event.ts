@@ -50,7 +50,7 @@ export const EventKind = z.enum([
   "resubmitted",
   "withdrawn",
   "lapsed",
-  /** A reviewer asked the unit a question, and the unit answered. The deadline does not pause. */
+  /** A reviewer or an unnamed council member asked the unit, and it answered. The deadline does not pause. */
   "question-asked",
   "question-answered",
   /** An outside office was consulted about the nominee, and answered. */

@@ -16,6 +16,7 @@ export const routes = {
   ballotDeputy: defineRoute("/ballot/{link}/deputy"),
   ballotNomination: defineRoute("/ballot/{link}/nominations/{id}"),
   ballotNominationFile: defineRoute("/ballot/{link}/nominations/{id}/files/{file}"),
+  ballotRequests: defineRoute("/ballot/{link}/nominations/{id}/requests"),
   ballotOpinion: defineRoute("/ballot/{link}/opinion"),
   ballotOpinionScan: defineRoute("/ballot/{link}/opinion/scan"),
   blocs: defineRoute("/blocs"),

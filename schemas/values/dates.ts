@@ -67,3 +67,6 @@ export const formatOfficialDateTime = (instant: Instant): string => {
   const [hour = "", minute = ""] = formatDateTime(instant, "vi").slice(0, 5).split(":");
   return `${hour} giờ ${minute}, ${formatOfficialDate(toLocalDate(instant))}`;
 };
+
+export const startOfDay = (day: LocalDate): Instant =>
+  new Date(Date.parse(endOfDay(dayBefore(day))) + 1).toISOString();

@@ -154,6 +154,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
       act: (page) => checkReceipt(page, stage.receipt),
     },
     { name: "ballot-announced", path: links.announced },
+    { name: "ballot-requests", path: links.requests },
     { name: "sessions", path: "/sessions", as: desk },
     {
       name: "session-new",

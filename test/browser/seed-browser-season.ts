@@ -58,6 +58,7 @@ export type BrowserSeason = {
       | "scores"
       | "pledge"
       | "pledged"
+      | "requests"
       | "question"
       | "office",
       string
@@ -146,6 +147,12 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
     medals,
   );
   await season.settled();
+  const councilBallot = await waitForEmailedLink(
+    url,
+    demoUsers.council[0] ?? "",
+    "ballot",
+    council,
+  );
 
   return {
     url,
@@ -178,7 +185,8 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
       absentBallot: await waitForEmailedLink(url, voters["Lâm Đồng"], "ballot", cluster),
       longBallot: await waitForEmailedLink(url, voters["Đắk Nông"], "ballot", cluster),
       shortBallot: await waitForEmailedLink(url, voters["Kon Tum"], "ballot", cluster),
-      announced: await waitForEmailedLink(url, demoUsers.council[0] ?? "", "ballot", council),
+      announced: councilBallot,
+      requests: `${councilBallot}/nominations/${nomination("bang-khen-2022", "MERIT_BCH", "htx-cong-bang-thuan-an")}/requests`,
       seat: await waitForEmailedLink(url, demoUsers.chairman, "seat", "Chủ tịch"),
       unit: await waitForEmailedLink(
         url,

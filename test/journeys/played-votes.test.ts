@@ -14,7 +14,7 @@ import {
   type Identifiable,
 } from "./votes/voter-ballot-links.ts";
 import { playCluster, playTie, settleTie, type PlayedSession } from "./votes/play-cluster.ts";
-import { playCouncil, playEarlyClose } from "./votes/play-council.ts";
+import { playCouncil, playEarlyClose, councilRequest } from "./votes/play-council.ts";
 import { dumpStoredRecords, type StoredRecord } from "./votes/stored-records.ts";
 
 const chairReason = "Có điểm tự chấm cao hơn, và lần đầu được đề nghị.";
@@ -187,14 +187,16 @@ it("sends each email once", async () => {
     "vote-silent": 3,
   });
   expect(sentFor(early)).toMatchObject({ "ballot-asked": 15, "ballot-receipt": 14 });
-  // Results wait for the daily digest.
-  const left = mailRecords.filter(({ state }) => state !== "pending" && state !== "joined");
+  // Results wait for the daily digest, and the reminder of an answered request is dropped.
+  const left = mailRecords.filter(
+    ({ state }) => !["pending", "joined", "dropped"].includes(String(state)),
+  );
   expect(await season.mailbox?.list()).toHaveLength(left.length);
 });
 
 it("shows the right choices for all 48 receipts, and every recount matches", async () => {
   const choiceLabels = { agree: "Đồng ý", disagree: "Không đồng ý", abstain: "Không có ý kiến" };
-  const labels = { ...choiceLabels, return: "Đề nghị bổ sung hồ sơ" };
+  const labels = { ...choiceLabels, return: "Trả lại hồ sơ" };
   for (const { id, ballots } of all()) {
     for (const { receipt, choices } of ballots) {
       const body = new URLSearchParams({ session: id, receipt });
@@ -244,6 +246,23 @@ describe("ballot secrecy across tables, objects, execution histories, logs and e
     );
     expect(own.length).toBeGreaterThan(0);
     expect(joins.filter((join) => !own.includes(join))).toEqual([]);
+  });
+
+  it("holds a member's request with that member only where it does so with every member", async () => {
+    const { asker, text } = councilRequest;
+    const withRequest = records.filter((record) => JSON.stringify(record.value).includes(text));
+    const count = (number: string) =>
+      withRequest.filter((record) =>
+        new RegExp(`hoi-?dong-?${number}`).test(JSON.stringify(record.value)),
+      ).length;
+    expect(withRequest.map(({ where }) => where)).toEqual(
+      expect.arrayContaining(["table work", "mail"]),
+    );
+    expect([count(asker.id.slice(-2)), count("02"), count("15")]).toEqual([1, 1, 1]);
+    const [answer] = (await season.items("work")).filter(
+      ({ kind }) => kind === "question-answered",
+    );
+    expect(JSON.stringify(answer)).toMatch(/addendum.*sha256/);
   });
 
   it("keeps all ballots of a round the same size", async () => {

@@ -101,6 +101,15 @@ export const filesInMemory = () => {
         },
         maxBytes: 20,
       }),
+    createAnswerUploadForm: (nominationId, question, returnTo) =>
+      Promise.resolve({
+        url: "http://store.example/uploads",
+        fields: {
+          key: buildUploadKey({ nominationId, slot: "evidence", formId: anId("f", 1), question }),
+          success_action_redirect: returnTo,
+        },
+        maxBytes: 20,
+      }),
     parseUploadKey,
     createOpinionUploadForm: () => Promise.reject(new Error("no session here")),
     parseOpinionKey: () => undefined,
@@ -168,6 +177,9 @@ export const nominationsInMemory = () => {
       const nomination = await store.find(id);
       return nomination && { nomination, files: await store.listFiles(id) };
     },
+    listAnswerFiles: () => Promise.resolve([]),
+    saveAnswerFiles: () => Promise.reject(new Error("no council here")),
+    listRequestCounts: () => Promise.resolve([]),
     listObjections: () => Promise.resolve([]),
     listOpenObjections: () => Promise.resolve([]),
     listPublished: () => Promise.resolve({ items: [] }),

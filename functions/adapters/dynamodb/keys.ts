@@ -112,6 +112,14 @@ export const keys = {
     SK: `EVENT#${padTo6(number)}`,
   }),
   file: (id: string, fileId: string): ItemKey => ({ PK: `NOMINATION#${id}`, SK: `FILE#${fileId}` }),
+  answerFile: (id: string, question: number, fileId: string): ItemKey => ({
+    PK: `NOMINATION#${id}`,
+    SK: `ANSWER-FILE#${padTo3(question)}#${fileId}`,
+  }),
+  requestCount: (sessionId: string, nominationId: string): ItemKey => ({
+    PK: `REQUESTS#${sessionId}`,
+    SK: nominationId,
+  }),
   objection: (id: string, number: number): ItemKey => ({
     PK: `NOMINATION#${id}`,
     SK: `OBJECTION#${padTo3(number)}`,

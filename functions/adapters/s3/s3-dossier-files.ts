@@ -5,7 +5,11 @@ import { createHash } from "node:crypto";
 import { createS3Client } from "./s3-client.ts";
 import { maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
-import { parseUploadKey, buildUploadKey } from "../../../schemas/files/upload-key.ts";
+import {
+  parseUploadKey,
+  buildUploadKey,
+  type UploadTarget,
+} from "../../../schemas/files/upload-key.ts";
 import type { DossierFileStore, UploadForm } from "../../ports/files.ts";
 import type { Random } from "../../ports/system.ts";
 import { Altered } from "../../platform/pure/errors.ts";
@@ -62,13 +66,21 @@ export const s3DossierFiles = (
     return hash.digest("hex");
   };
 
+  const createIndexedForm = async (
+    target: Omit<UploadTarget, "formId" | "index">,
+    returnTo: string,
+  ) => {
+    const key = buildUploadKey({ ...target, formId: random.id("f") });
+    // This suffix makes the SDK sign the key as a prefix, so that an index can be appended.
+    const form = await createForm(`${key}\${filename}`, returnTo);
+    return { ...form, fields: { ...form.fields, key } };
+  };
+
   return {
-    createUploadForm: async (nominationId, slot, returnTo, replaces) => {
-      const key = buildUploadKey({ nominationId, slot, formId: random.id("f"), replaces });
-      // This suffix makes the SDK sign the key as a prefix, so that an index can be appended.
-      const form = await createForm(`${key}\${filename}`, returnTo);
-      return { ...form, fields: { ...form.fields, key } };
-    },
+    createUploadForm: (nominationId, slot, returnTo, replaces) =>
+      createIndexedForm({ nominationId, slot, replaces }, returnTo),
+    createAnswerUploadForm: (nominationId, question, returnTo) =>
+      createIndexedForm({ nominationId, slot: "evidence", question }, returnTo),
     createOpinionUploadForm: (sessionId, personId, returnTo, mode) =>
       createForm(
         `incoming/${sessionId}/${personId}/${random.id("f")}${mode ? "/add" : ""}`,

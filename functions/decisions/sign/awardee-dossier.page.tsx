@@ -8,6 +8,8 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import type { CouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
+import { RequestsSection } from "../../nominations/questions/council-requests.page.tsx";
 
 type Props = {
   readonly nomination: Nomination;
@@ -17,9 +19,10 @@ type Props = {
   readonly files: readonly AcceptedFile[];
   readonly history: readonly RecordedAward[];
   readonly results: readonly StageResult[];
+  readonly requests: readonly CouncilRequest[];
 };
 
-export const AwardeeDossierPage = ({ ...reading }: Props) => {
+export const AwardeeDossierPage = ({ requests, ...reading }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { nominee, award, province, scoreSheet } = reading.nomination;
@@ -36,6 +39,10 @@ export const AwardeeDossierPage = ({ ...reading }: Props) => {
         at={`${pagePathname(pageContext)}/files`}
         scores={scoreSheet}
         pledge={undefined}
+      />
+      <RequestsSection
+        requests={requests}
+        fileUrl={(file) => `${pagePathname(pageContext)}/files/${file}`}
       />
     </Layout>
   );

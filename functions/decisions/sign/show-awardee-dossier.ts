@@ -16,6 +16,10 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { AwardeeDossierPage } from "./awardee-dossier.page.tsx";
+import {
+  extractRequests,
+  findAddendumFile,
+} from "../../nominations/questions/council-requests.rules.ts";
 
 type LinkRequest = Pick<
   PageRequest<{ id: string; file?: string }>,
@@ -54,17 +58,17 @@ export async function showAwardeeDossier(
   const submissionFile = parseSubmissionFileName(params.file);
   if (submissionFile)
     return redirectToSubmissionFile(deps, provinceSubmission, submissionFile, open);
-  const [dossier, allFiles] = await Promise.all([
+  const [dossier, allFiles, events] = await Promise.all([
     deps.nominations.findDossier(id, dossierVersion),
     deps.nominations.listFiles(id),
+    deps.nominations.listEvents(id),
   ]);
+  const addendum = findAddendumFile(events, params.file);
+  if (addendum) return open(addendum, await deps.files.createViewUrl(addendum));
   const files = dossier ? filesOfVersion(dossier, allFiles) : [];
   if (params.file !== undefined)
     return redirectToSubmittedFile(deps, dossier, files, params.file, open);
-  const [histories, events] = await Promise.all([
-    loadAwardHistories(deps, [{ nominationId: id, ...nominee }]),
-    deps.nominations.listEvents(id),
-  ]);
+  const histories = await loadAwardHistories(deps, [{ nominationId: id, ...nominee }]);
   return htmlReplyWithFrames(pageContext, AwardeeDossierPage, {
     nomination,
     merit: awardee.merit,
@@ -72,6 +76,7 @@ export async function showAwardeeDossier(
     files,
     history: histories.get(id) ?? [],
     results: listStageResults(events),
+    requests: extractRequests(events),
   });
 }
 

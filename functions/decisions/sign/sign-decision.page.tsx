@@ -29,12 +29,17 @@ import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { EvidenceCard } from "./evidence.page.tsx";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import {
+  type LateRequests,
+  LateRequestsNotice,
+} from "../../votes/ballot/requests/late-requests.page.tsx";
 
 type Props = {
   readonly decision: Decision;
   readonly season: string;
   /** The council's session, if the award's route has one. */
   readonly session?: Session | undefined;
+  readonly lateRequests?: readonly LateRequests[] | undefined;
   /** Undefined when no awardees are left. */
   readonly paper: DecisionDocument | undefined;
   /** Fingerprint of the displayed draft, which the form posts back. */
@@ -122,6 +127,7 @@ export const SignDecisionPage = (props: Props) => {
         </Notice>
       )}
       <MissingSubmissionNotice awardees={props.unsubmitted ?? []} />
+      <LateRequestsNotice late={props.lateRequests ?? []} />
       <p class="narrow-only">
         <a href="#your-answer">{messages.toAnswer}</a>
       </p>

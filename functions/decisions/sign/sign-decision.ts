@@ -27,6 +27,7 @@ import { SignDecisionPage } from "./sign-decision.page.tsx";
 import { signForm } from "./sign-form.rules.ts";
 import { findSigningObstacles } from "../document/spelling.rules.ts";
 import { deadLinkReply } from "../../auth/dead-link.ts";
+import { loadLateRequests } from "../../votes/ballot/requests/late-requests.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
   readonly token: string;
@@ -104,6 +105,8 @@ async function serveSignForm(
   const isIncomplete = unticked || action === "return";
   const session =
     decision.sessionId === undefined ? undefined : await deps.sessions.find(decision.sessionId);
+  const awardeeIds = decision.awardees.map(({ nominationId }) => nominationId);
+  const lateRequests = session && (await loadLateRequests(deps, session, awardeeIds));
   const options = { signer, day: toLocalDate(at), mode: "draft" } as const;
   const hasNoAwardees = decision.awardees.length === 0;
   const paper = hasNoAwardees ? undefined : await composeDecision(deps, decision, options);
@@ -119,6 +122,7 @@ async function serveSignForm(
       season,
       paper,
       session,
+      lateRequests,
       shown,
       withdrawn,
       frozen,

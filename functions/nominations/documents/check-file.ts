@@ -36,8 +36,7 @@ export async function checkFile(
   if (opinionTarget) return receiveOpinionScan(deps, opinionTarget, id, event, scanRefusal);
 
   const location = files.parseUploadKey(event.key);
-  const target =
-    location && (await loadUploadDestination(deps, location.nominationId, location.slot));
+  const target = location && (await loadUploadDestination(deps, location));
   if (!target) return { outcome: "ignored" };
   const existing = target.files.find((file) => file.id === id);
   if (existing) return { outcome: existing.state };

@@ -9,6 +9,7 @@ import { redirectToSubmissionFile, redirectToSubmittedFile } from "./redirect-to
 import { parseSubmissionFileName } from "../province-submission/province-submission.rules.ts";
 import { fileReply } from "../../platform/http/file-reply.ts";
 import { asRequested } from "./files.rules.ts";
+import { findAddendumFile } from "../questions/council-requests.rules.ts";
 
 const dependencies = [
   providers.hasher,
@@ -30,6 +31,8 @@ export async function openFile(
   const submissionFile = parseSubmissionFileName(params.file);
   if (submissionFile)
     return redirectToSubmissionFile(deps, nomination.provinceSubmission, submissionFile);
+  const addendum = findAddendumFile(await deps.nominations.listEvents(nomination.id), params.file);
+  if (addendum) return fileReply(addendum, await deps.files.createViewUrl(addendum));
   const allFiles = await deps.nominations.listFiles(nomination.id);
   const files = allFiles
     .filter((file) => file.state === "accepted")

@@ -13,6 +13,8 @@ import { addCheckedFile } from "./files.rules.ts";
 import { exceededFileLimit, insertIntoSlot } from "./pages.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { addToEarlierAward } from "./earlier-award-scan.ts";
+import type { UploadTarget } from "../../../schemas/files/upload-key.ts";
+import { extractQuestions } from "../questions/questions.rules.ts";
 
 type UploadDestination = {
   /** The files received so far. */
@@ -21,14 +23,14 @@ type UploadDestination = {
 };
 
 /**
- * Loads the dossier, people list, submission or earlier award that an upload belongs to, with a
+ * Loads the dossier, answer, people list, submission or earlier award that an upload belongs to, with a
  * function to add the file; undefined if it no longer accepts files.
  */
 export async function loadUploadDestination(
   deps: Pick<Deps, "earlierAwards" | "nominations" | "peopleLists" | "sessions" | "submissions">,
-  id: Id,
-  slot: Slot,
+  { nominationId: id, slot, question }: UploadTarget,
 ): Promise<UploadDestination | undefined> {
+  if (question !== undefined) return loadAnswerDestination(deps, id, question);
   if (id.startsWith("e-")) {
     const entry = await deps.earlierAwards.find(id);
     return entry?.state === "draft"
@@ -61,6 +63,24 @@ export async function loadUploadDestination(
   const dossier = await deps.nominations.findWithFiles(id);
   if (!dossier || !isEditable(dossier.nomination)) return undefined;
   return { files: dossier.files, addFile: (file, replaces) => addToDossier(deps, file, replaces) };
+}
+
+async function loadAnswerDestination(
+  { nominations }: Pick<Deps, "nominations">,
+  id: Id,
+  question: number,
+): Promise<UploadDestination | undefined> {
+  const asked = extractQuestions(await nominations.listEvents(id))[question - 1];
+  if (!asked || asked.answer) return undefined;
+  return {
+    files: await nominations.listAnswerFiles(id, question),
+    addFile: async (file) => {
+      const files = await nominations.listAnswerFiles(id, question);
+      const toSave = enforceFileLimits(file, files, undefined);
+      await nominations.saveAnswerFiles(question, insertIntoSlot(files, toSave));
+      return { outcome: toSave.state };
+    },
+  };
 }
 
 function addToDossier(

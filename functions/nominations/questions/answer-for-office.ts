@@ -7,11 +7,10 @@ import { pagePathname } from "../../platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
-import { buildAnswerMails } from "./handle-unit-answer.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
 import { extractConsultations } from "./offices.rules.ts";
 import { officeMessages } from "./offices.messages.ts";
-import { recordQuestionOrAnswer } from "./record-question.ts";
+import { recordQuestionOrAnswer, buildAnswerMails } from "./record-question.ts";
 import { officeAnswerForm } from "./ask-forms.rules.ts";
 
 const dependencies = [

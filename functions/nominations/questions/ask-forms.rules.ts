@@ -9,7 +9,7 @@ import { officeMessages } from "./offices.messages.ts";
 import { officeVerdicts } from "./offices.rules.ts";
 import { questionMessages } from "./questions.messages.ts";
 
-const maxQuestionChars = 1000;
+export const maxQuestionChars = 1000;
 const maxAnswerChars = 2000;
 const maxNameChars = 120;
 

@@ -13,6 +13,7 @@ import { AskUnitPage } from "./ask.page.tsx";
 import { questionAskedMail } from "./questions.mails.ts";
 import { recordQuestionOrAnswer, type QuestionParticipant } from "./record-question.ts";
 import { unitQuestionForm } from "./ask-forms.rules.ts";
+import type { NominationMailContext } from "../dossier/nomination.mails.ts";
 
 export type QuestionDeps = Pick<
   Deps,
@@ -54,7 +55,12 @@ export async function askUnit(
         speaker,
         { question },
         (current, number, from) =>
-          buildUnitQuestionMails(deps, current, { number, text: question, from }),
+          buildUnitQuestionMails(
+            deps,
+            current,
+            { number, text: question, from },
+            questionAskedMail,
+          ),
       );
       if (outcome === "over") return { errors: {}, status: 409 };
       return `${pagePathname(pageContext)}?said=${outcome === "said" && mailCount === 0 ? "nobody" : "asked"}`;
@@ -63,19 +69,16 @@ export async function askUnit(
 }
 
 /** Builds the emails, each with its own link, that ask or remind the unit's officers. */
-export function buildUnitQuestionMails(
+export function buildUnitQuestionMails<Question extends { readonly number: number }>(
   deps: Pick<Deps, "clock" | "publicUrl" | "registry">,
   nomination: Nomination,
-  question: Parameters<typeof questionAskedMail>[1],
+  question: Question,
+  buildMail: (facts: NominationMailContext, question: Question, link: string) => Mail,
 ): Promise<Mail[]> {
   const seat = { role: "officer", organisationId: nomination.ownerId } as const;
   const expires = addSeconds(deps.clock.now(), linkLifetimeSeconds);
   return buildMailsForHolders(deps, seat, nomination, (facts) => ({
-    ...questionAskedMail(
-      facts,
-      question,
-      `${deps.publicUrl}${routes.questionLink(linkTokenPlaceholder)}`,
-    ),
+    ...buildMail(facts, question, `${deps.publicUrl}${routes.questionLink(linkTokenPlaceholder)}`),
     link: {
       purpose: "question",
       subjectId: nomination.id,

@@ -2,6 +2,7 @@ import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { type Question, extractQuestions } from "./questions.rules.ts";
+import { isCouncilRequest } from "./council-requests.rules.ts";
 
 /** The opinions that an outside office can give on a nominee. */
 export const officeVerdicts = ["clear", "against", "unknown"] as const;
@@ -52,7 +53,7 @@ export const extractConsultations = (
 
 /**
  * Returns the unanswered questions asked since a stage opened, leaving out offices that are past
- * their due date.
+ * their due date, and the council's requests, which hold nothing up.
  */
 export const findUnansweredQuestions = (
   events: readonly NominationEvent[],
@@ -64,6 +65,8 @@ export const findUnansweredQuestions = (
     offices: extractConsultations(events, now).filter(
       (consultation) => isOpen(consultation) && !consultation.late,
     ),
-    questions: extractQuestions(events).filter(isOpen),
+    questions: extractQuestions(events).filter(
+      (question) => isOpen(question) && !isCouncilRequest(question),
+    ),
   };
 };

@@ -8,6 +8,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { type QuestionDeps, buildUnitQuestionMails } from "./ask-unit.ts";
 import { buildOfficeQuestionMail } from "./ask-office.ts";
 import { findUnansweredQuestions } from "./offices.rules.ts";
+import { questionAskedMail } from "./questions.mails.ts";
 
 /**
  * Builds reminder emails for the questions asked during a stage that are still unanswered, once per
@@ -37,7 +38,9 @@ export async function buildQuestionReminders(
   // The link for the latest question opens all of them.
   const [last] = questions.slice(-1);
   const mails = await Promise.all([
-    last ? buildUnitQuestionMails(deps, nomination, { ...last, again: occasion }) : [],
+    last
+      ? buildUnitQuestionMails(deps, nomination, { ...last, again: occasion }, questionAskedMail)
+      : [],
     ...offices.flatMap((consultation) =>
       links
         .filter(({ occasion }) => occasion === consultation.number)

@@ -4,6 +4,7 @@ import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import { extractQuestions } from "./questions.rules.ts";
 import { aboutLink, aboutNomination } from "../dossier/dossier-work.rules.ts";
+import { selectRequests } from "./council-requests.rules.ts";
 
 /** A unit's link answers all its open questions; an outside office has one link for each. */
 export function questionWork({
@@ -13,11 +14,14 @@ export function questionWork({
   const { purpose: kind, occasion, expires } = link;
   if ((kind !== "question" && kind !== "office") || !dossier) return [];
   const { nomination, events = [] } = dossier;
-  const isOpen = extractQuestions(events, kind).some(
+  const open = extractQuestions(events, kind).filter(
     ({ number, answer }) => !answer && (kind === "question" || number === occasion),
   );
-  if (!isOpen || nomination.state === "closed") return [];
-  const due = addSeconds(expires, -consultRules.graceDays * 86_400);
-  const deadline = kind === "office" ? { due } : undefined;
+  if (open.length === 0 || nomination.state === "closed") return [];
+  const due =
+    kind === "office"
+      ? addSeconds(expires, -consultRules.graceDays * 86_400)
+      : selectRequests(open).at(-1)?.due;
+  const deadline = due === undefined ? undefined : { due };
   return [{ ...aboutNomination(nomination), ...aboutLink(link), kind, deadline }];
 }

@@ -1,4 +1,4 @@
-import type { Actor, NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 
 /** The text of a question or answer, with its author's name at the time. */
@@ -8,7 +8,7 @@ type Statement = {
   readonly actor: Actor;
   readonly at: Instant;
   /** All facts stored on the event. */
-  readonly facts: NominationEvent["facts"];
+  readonly facts: NewEvent["facts"];
 };
 
 /**
@@ -28,10 +28,10 @@ export type Question = Statement & { readonly number: number; readonly answer?: 
  * events, oldest first.
  */
 export const extractQuestions = (
-  events: readonly NominationEvent[],
+  events: readonly NewEvent[],
   addressee: QuestionAddressee = "question",
 ): readonly Question[] => {
-  const toStatement = (event: NominationEvent): Statement => ({
+  const toStatement = (event: NewEvent): Statement => ({
     text: event.facts["question"] ?? event.facts["answer"] ?? "",
     from: event.facts["from"] ?? "",
     actor: event.actor,

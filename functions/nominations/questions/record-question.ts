@@ -1,4 +1,4 @@
-import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
@@ -8,6 +8,9 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { type Question, extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
+import { maxOpenRequests } from "../../../schemas/nominations/council-request.ts";
+import { countRequests } from "./council-requests.rules.ts";
+import { questionAnsweredMail } from "./questions.mails.ts";
 
 /** The person who asks or answers a question, and the seat in which they act. */
 export type QuestionParticipant = {
@@ -34,9 +37,9 @@ export type QuestionMailBuilder = (
 type RecordResult = {
   /**
    * `duplicate`: the same question is still open, or the question already has an answer. `over`: the
-   * nomination's state no longer allows it.
+   * nomination's state no longer allows it. `full`: the council has too many open requests.
    */
-  readonly outcome: "said" | "duplicate" | "over";
+  readonly outcome: "said" | "duplicate" | "over" | "full";
   readonly mailCount: number;
 };
 
@@ -57,7 +60,8 @@ export async function recordQuestionOrAnswer(
   return retryOnConflict(async () => {
     const nomination = await nominations.find(id);
     if (!nomination) throw new NotFound(`Nomination ${id} was not found`);
-    const questions = extractQuestions(await nominations.listEvents(id), addressee);
+    const events = await nominations.listEvents(id);
+    const questions = extractQuestions(events, addressee);
     const isQuestion = "question" in entry;
     const answeredQuestion = isQuestion
       ? undefined
@@ -69,6 +73,7 @@ export async function recordQuestionOrAnswer(
           (question) =>
             question.text === entry.question &&
             question.facts["mailbox"] === facts?.["mailbox"] &&
+            question.facts["askedIn"] === facts?.["askedIn"] &&
             !question.answer,
         )
       : answeredQuestion?.answer !== undefined;
@@ -77,6 +82,24 @@ export async function recordQuestionOrAnswer(
       return { outcome: "over", mailCount: 0 };
     const at = clock.now();
     const number = isQuestion ? questions.length + 1 : entry.to;
+    const event: NewEvent = {
+      kind: isQuestion ? `${addressee}-asked` : `${addressee}-answered`,
+      at,
+      actor,
+      facts: {
+        ...facts,
+        ...(isQuestion
+          ? { question: entry.question, from }
+          : { answer: entry.answer, to: String(number), from }),
+      },
+    };
+    const sessionId = (answeredQuestion ?? event).facts["askedIn"];
+    const requestCount =
+      sessionId === undefined
+        ? undefined
+        : countRequests([...events, event], { sessionId, nominationId: id });
+    if (requestCount && requestCount.open > maxOpenRequests)
+      return { outcome: "full", mailCount: 0 };
     const mails = await buildMails(nomination, number, from, answeredQuestion);
     await nominations.save({
       before: nomination,
@@ -85,19 +108,8 @@ export async function recordQuestionOrAnswer(
         updatedAt: at,
         ...(facts?.["verdict"] === "against" && { against: (nomination.against ?? 0) + 1 }),
       },
-      events: [
-        {
-          kind: isQuestion ? `${addressee}-asked` : `${addressee}-answered`,
-          at,
-          actor,
-          facts: {
-            ...facts,
-            ...(isQuestion
-              ? { question: entry.question, from }
-              : { answer: entry.answer, to: String(number), from }),
-          },
-        },
-      ],
+      events: [event],
+      requestCount,
       mails,
     });
     const immediateMails = mails.filter(({ notBefore }) => notBefore === undefined);
@@ -108,7 +120,7 @@ export async function recordQuestionOrAnswer(
 
 /**
  * Resolves the display name and actor of an author. A string is the name that an outside office
- * gave in its answer.
+ * gave in its answer, or stands for a member of the council.
  */
 const resolveAuthor = async (
   { registry }: Pick<Deps, "registry">,
@@ -119,3 +131,34 @@ const resolveAuthor = async (
   const body = await registry.findOrganisation(seat.organisationId);
   return { from: [person.name, body?.name].filter(Boolean).join(", "), actor: actorFromSeat(seat) };
 };
+
+/** Returns a builder for the email that sends an answer to the person who asked the question. */
+export const buildAnswerMails =
+  (
+    deps: Pick<Deps, "publicUrl" | "registry">,
+    answer: string,
+    addressee: QuestionAddressee = "question",
+  ): QuestionMailBuilder =>
+  async (nomination, number, from, question) => {
+    if (question?.actor.kind !== "person") return [];
+    const [person, season] = await Promise.all([
+      deps.registry.findPerson(question.actor.personId),
+      deps.registry.findSeason(nomination.seasonId),
+    ]);
+    if (!person) return [];
+    const facts = {
+      nomination,
+      to: person,
+      publicUrl: deps.publicUrl,
+      season: { name: season?.name ?? nomination.seasonId },
+    };
+    return [
+      questionAnsweredMail(facts, {
+        whom: addressee,
+        number,
+        question: question.text,
+        answer,
+        from,
+      }),
+    ];
+  };

@@ -3,10 +3,11 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
-import { PointsFields } from "../dossier/view/scores.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
 import { nextStageTitle, listReturnableParts, requiresScore } from "./review.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
+import { AppraisalTable } from "./appraisal-table.page.tsx";
+import { scoredLines } from "./review-form.rules.ts";
 
 type Props = {
   readonly content: ReviewContent;
@@ -23,6 +24,7 @@ export const ReviewAnswers = (props: Props) => {
   const { approve, returnDossier, reject, frozen, send, atDispatch } = reviewMessages[language];
   const { nomination, ownerName } = content;
   const score = form.input.get("score") ?? "";
+  const lines = scoredLines({ nomination, stage: content.stage.stage });
   const more = {
     approve: <ApprovalFields {...props} />,
     return: (
@@ -48,6 +50,7 @@ export const ReviewAnswers = (props: Props) => {
       {content.stage.stage === "dispatch" && <p>{atDispatch}</p>}
       {isFrozen(nomination) && <p>{frozen.noAct}</p>}
       {isFrozen(nomination) && score !== "" && <p>{frozen.score(score)}</p>}
+      {lines.length > 0 && !isFrozen(nomination) && <AppraisalTable form={form} lines={lines} />}
       <FormField
         form={form}
         name="answer"
@@ -64,16 +67,12 @@ export const ReviewAnswers = (props: Props) => {
 
 const ApprovalFields = ({ content: { nomination, stage }, form }: Props) => {
   const next = nextStageTitle(nomination, stage.stage, form.language);
-  const lines = nomination.scoreSheet?.lines;
   return (
     <>
       <p>{reviewMessages[form.language].approve.then(next)}</p>
-      {requiresScore(stage.stage, nomination.award) &&
-        (lines ? (
-          <PointsFields form={form} lines={lines} column="appraised" />
-        ) : (
-          <FormField form={form} name="score" />
-        ))}
+      {requiresScore(stage.stage, nomination.award) && !nomination.scoreSheet && (
+        <FormField form={form} name="score" />
+      )}
     </>
   );
 };

@@ -45,7 +45,7 @@ const scoreField = (language: Language): FieldDefinition<number> => {
 };
 
 /** The criteria that the reviewer scores: none except at the appraisal of a scored dossier. */
-const scoredLines = ({ stage, nomination }: Reviewed): readonly ScoreLine[] =>
+export const scoredLines = ({ stage, nomination }: Reviewed): readonly ScoreLine[] =>
   requiresScore(stage, nomination.award) ? (nomination.scoreSheet?.lines ?? []) : [];
 
 const approvalFields = (language: Language, reviewed: Reviewed): Fields =>

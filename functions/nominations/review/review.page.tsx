@@ -30,6 +30,7 @@ import { ReviewAnswers } from "./review-answers.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
 import { ResubmissionCard } from "../dossier/view/resubmission.page.tsx";
+import { scoredLines } from "./review-form.rules.ts";
 
 type SectionProps = { readonly content: ReviewContent };
 
@@ -51,8 +52,13 @@ export const ReviewPage = (props: Props) => {
   const { content, form, notOffered = false, refused = false, done, left } = props;
   const messages = reviewMessages[language];
   const { nomination, stage } = content;
+  const isScoring = scoredLines({ nomination, stage: stage.stage }).length > 0;
   return (
-    <Layout title={nomination.nominee.name} width="board" script="viewer">
+    <Layout
+      title={nomination.nominee.name}
+      width="board"
+      script={isScoring ? ["viewer", "points"] : "viewer"}
+    >
       <FormProblems form={form} />
       {notOffered && (
         <Notice kind="problem" title={messages.notOffered}>
@@ -74,7 +80,7 @@ export const ReviewPage = (props: Props) => {
       <p class="narrow-only">
         <a href="#your-answer">{messages.toAnswer}</a>
       </p>
-      <Beside documents={<Dossier {...props} />} title={messages.answer}>
+      <Beside documents={<Dossier {...props} />} title={messages.answer} isScoring={isScoring}>
         <ReviewAnswers content={content} form={form} />
         <OtherActions {...props} />
       </Beside>

@@ -48,7 +48,7 @@ export const CheckScoresPage = ({ nomination, sheet, files, due, form }: Props) 
       />
       <Beside documents={documents} title={getScaleMessages(language, nomination.award).tableTitle}>
         <Form form={form}>
-          <PointsFields form={form} lines={sheet.lines} column="checked" />
+          <PointsFields form={form} lines={sheet.lines} />
           <div class="send">
             <Button>{messages.save}</Button>
           </div>

@@ -71,10 +71,22 @@ export const toGivenPoints = (
     }),
   );
 
-/**
- * Returns the errors for missing reasons. A large difference from earlier points needs one, unless
- * the appraiser gives the same points as the cross-checker.
- */
+/** A large difference from earlier points needs a reason, unless the appraiser follows the cross-checker. */
+export function needsReason(
+  { criterion, self, checked }: ScoreLine,
+  points: number,
+  column: GivenColumn,
+): boolean {
+  const earlierScores =
+    column === "checked" ? [self] : checked?.points === points ? [] : [self, checked];
+  return earlierScores.some(
+    (earlier) =>
+      earlier?.points !== undefined &&
+      Math.abs(earlier.points - points) >= minDifferenceNeedingReason(criterion),
+  );
+}
+
+/** Returns the errors for missing reasons. */
 export const checkReasons = (
   language: Language,
   values: FormValues,
@@ -82,16 +94,9 @@ export const checkReasons = (
   column: GivenColumn,
 ): Readonly<Record<string, string>> => {
   const given = toGivenPoints(values, lines);
-  const unexplained = lines.filter(({ criterion, self, checked }) => {
-    const { points, reason } = given.get(criterion.id) ?? {};
-    if (points === undefined || reason !== undefined) return false;
-    const earlierScores =
-      column === "checked" ? [self] : checked?.points === points ? [] : [self, checked];
-    return earlierScores.some(
-      (earlier) =>
-        earlier?.points !== undefined &&
-        Math.abs(earlier.points - points) >= minDifferenceNeedingReason(criterion),
-    );
+  const unexplained = lines.filter((line) => {
+    const { points, reason } = given.get(line.criterion.id) ?? {};
+    return points !== undefined && reason === undefined && needsReason(line, points, column);
   });
   return Object.fromEntries(
     unexplained.map(({ criterion: { id, name } }) => [

@@ -24,13 +24,12 @@ export const scoreMessages = defineMessages({
     columns: { self: "Tự chấm", checked: "Kiểm tra chéo", appraised: "Thẩm định" },
     tableTitle: (group: string) => `Điểm theo thang của ${group}`,
     criterion: "Tiêu chí (điểm tối đa)",
+    criterionShort: "Tiêu chí",
     total: "Cộng",
     unchecked: (due: string) =>
       `Chưa có kết quả kiểm tra chéo của đơn vị được mời; hạn ${due}. Hồ sơ không phải chờ.`,
     nobodyChecks: "Không có đơn vị nào được mời kiểm tra chéo.",
     inAll: (self: number | string) => `Tự chấm ${self} điểm. Xem từng tiêu chí`,
-    totals: (self: number | string, checked: number | string) =>
-      `Cộng: tự chấm ${self}, kiểm tra chéo ${checked}.`,
     reason: "Lý do (đơn vị sẽ đọc)",
     reasonHint: (points: number) => `Chênh từ ${points} điểm trở lên thì ghi lý do`,
     check: {
@@ -72,12 +71,12 @@ export const scoreMessages = defineMessages({
     columns: { self: "By the unit", checked: "Checked", appraised: "Appraised" },
     tableTitle: (group) => `Points on the scale of the ${group}`,
     criterion: "Criterion (maximum points)",
+    criterionShort: "Criterion",
     total: "Total",
     unchecked: (due) =>
       `The member that was asked has not checked the points (deadline: ${due}). The nomination does not wait for it.`,
     nobodyChecks: "No other member was asked to check the points.",
     inAll: (self) => `By the unit: ${self} points. See each criterion`,
-    totals: (self, checked) => `Total: by the unit ${self}, checked ${checked}.`,
     reason: "Reason (the unit will read it)",
     reasonHint: (points) => `Give a reason if the difference is ${points} points or more`,
     check: {

@@ -2,13 +2,14 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.cf80c870b7c9.css",
+  stylesheet: "/assets/stylesheet.ad62172e4283.css",
   upload: "/assets/upload.2d9cb0603e4f.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",
   draft: "/assets/draft.709c243e39fe.js",
   passkey: "/assets/passkey.467c4a71da14.js",
-  viewer: "/assets/viewer.e7d414cdbe59.js",
+  points: "/assets/points.53998647550f.js",
+  viewer: "/assets/viewer.d174795fc5bb.js",
   icon: "/assets/icon.dbb6f9855ca9.svg",
   regularVietnamese: "/assets/regular-vietnamese.dc085e2fba34.woff2",
   regularLatin: "/assets/regular-latin.03d1b589cff1.woff2",

@@ -15,4 +15,11 @@
   };
   document.addEventListener("toggle", loadVisible, true);
   loadVisible();
+
+  // A fitted page makes its frame as high as itself, so that nothing scrolls inside the page.
+  const fitted = document.querySelector("main.fitted");
+  if (fitted && frameElement)
+    new ResizeObserver(() => {
+      frameElement.style.blockSize = `${document.body.offsetHeight}px`;
+    }).observe(document.body);
 })();

@@ -10,12 +10,14 @@ import { Icon } from "./state-tag.tsx";
 import { formMessages } from "../forms/form.messages.ts";
 import { usePageContext } from "./use-page-context.ts";
 
+type Script = "upload" | "compare" | "passkey" | "viewer" | "points";
+
 type Props = {
   readonly title: string;
   /** `reading` is 40 rem, for forms and text. `board` is 70 rem, for tables. */
   readonly width?: "reading" | "board";
   /** Loads a further script; only pages with a `data-upload`, `data-compare` or `data-passkey` form, or a `Viewer`, need one. */
-  readonly script?: "upload" | "compare" | "passkey" | "viewer";
+  readonly script?: Script | readonly Script[];
   /** Reloads or redirects after a delay, for a page that waits for a result. */
   readonly refresh?: { readonly seconds: number; readonly to: string };
   readonly children?: Child;
@@ -36,7 +38,9 @@ export const Layout = ({ title, width = "reading", script, refresh, children }: 
           type="font/woff2"
           crossorigin=""
         />
-        {script && <script src={assetPaths[script]} defer></script>}
+        {[script ?? []].flat().map((name) => (
+          <script src={assetPaths[name]} defer></script>
+        ))}
         {postedForm && <script src={assetPaths.back} defer></script>}
         <DraftScript />
       </head>
@@ -55,7 +59,7 @@ export const Layout = ({ title, width = "reading", script, refresh, children }: 
 };
 
 /** Every page loads it, because the page after a successful submission deletes the draft. */
-const DraftScript = () => {
+export const DraftScript = () => {
   const { language, viewer, postedForm } = usePageContext();
   const { draft } = formMessages[language];
   return (

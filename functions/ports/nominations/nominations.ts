@@ -17,6 +17,7 @@ import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { QueuedReview } from "../../../schemas/work/queued-review.ts";
 import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
 import type { Page, BatchPosition } from "../paging.ts";
+import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
 
 /** A nomination update and everything that is written with it in one transaction. */
 export type NominationChange = {
@@ -37,6 +38,7 @@ export type NominationChange = {
   readonly files?: readonly DossierFile[];
   readonly dossier?: DossierVersion;
   readonly objections?: readonly Objection[];
+  readonly requestCount?: RequestCount | undefined;
   /** Notifications to queue in the transaction. The mailer sends them afterwards. */
   readonly mails?: readonly Mail[];
 };
@@ -80,6 +82,11 @@ export type NominationStore = {
     id: Id,
   ) => Promise<{ readonly nomination: Nomination; readonly files: DossierFile[] } | undefined>;
   readonly findDossier: (id: Id, version: number) => Promise<DossierVersion | undefined>;
+  /** Lists the uploads for the answer to a question, oldest first. They are no part of the dossier. */
+  readonly listAnswerFiles: (id: Id, question: number) => Promise<DossierFile[]>;
+  readonly saveAnswerFiles: (question: number, files: readonly DossierFile[]) => Promise<void>;
+  /** Lists the nominees of a session about whom the council has made a request. */
+  readonly listRequestCounts: (sessionId: Id) => Promise<RequestCount[]>;
   /** Lists a nomination's objections, oldest first. */
   readonly listObjections: (id: Id) => Promise<Objection[]>;
   /** Lists all unanswered objections, oldest first. Pages use `TaskSources` instead. */

@@ -7,7 +7,7 @@ import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
 import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { toLocalDate, formatShortDate, startOfDay } from "../../../schemas/values/dates.ts";
 import { parseOfficeVerdict } from "../../nominations/questions/offices.rules.ts";
 import { officeMessages } from "../../nominations/questions/offices.messages.ts";
 import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
@@ -20,9 +20,12 @@ import {
   submissionFactMessages,
 } from "../../nominations/dossier/submission-facts.messages.ts";
 import { revealsBallots } from "../../nominations/dossier/view/stage-results.rules.ts";
+import { isCouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
 
 export type NominationTimelineEntry = {
   readonly at: Instant;
+  /** `at` is the start of the day, because the time could tell which council member asked. */
+  readonly isDayOnly?: true;
   /** Absent for an email. */
   readonly kind?: NominationEvent["kind"];
   readonly title: string;
@@ -59,7 +62,10 @@ export const buildNominationTimeline = (
   ]
     .map((entry, index) => ({ told: entry, at: index }))
     .sort((a, b) => (a.told.at === b.told.at ? b.at - a.at : a.told.at < b.told.at ? 1 : -1))
-    .map(({ told: entry }) => entry);
+    .map(({ told: entry }) => withoutSecretTime(entry));
+
+const withoutSecretTime = (entry: NominationTimelineEntry): NominationTimelineEntry =>
+  entry.isDayOnly ? { ...entry, at: startOfDay(toLocalDate(entry.at)) } : entry;
 
 /** Automatic steps whose result the page states elsewhere. */
 const routineKinds: ReadonlySet<NominationEvent["kind"]> = new Set([
@@ -77,7 +83,10 @@ export const buildMailEntries = (
   mails: readonly MailRecord[],
   language: Language,
 ): readonly NominationTimelineEntry[] =>
-  mails.map((mail) => mailEntry(mail, language)).toSorted((a, b) => b.at.localeCompare(a.at));
+  mails
+    .map((mail) => mailEntry(mail, language))
+    .toSorted((a, b) => b.at.localeCompare(a.at))
+    .map(withoutSecretTime);
 
 const eventEntry = (
   event: NominationEvent,
@@ -85,6 +94,7 @@ const eventEntry = (
   language: Language,
 ): NominationTimelineEntry => ({
   at: event.at,
+  ...(isCouncilRequest(event) && { isDayOnly: true }),
   kind: event.kind,
   title: eventTitle(event, language),
   by: actorName(event, names, language),
@@ -92,12 +102,13 @@ const eventEntry = (
 });
 
 const mailEntry = (
-  { at, subject, name, state }: MailRecord,
+  { at, kind, subject, name, state }: MailRecord,
   language: Language,
 ): NominationTimelineEntry => {
   const messages = timelineMessages[language];
   return {
     at,
+    ...(kind === "council-asked" && { isDayOnly: true }),
     title: messages.mailTo(name),
     lines: [messages.mail(subject, messages.mailStates[state])],
   };

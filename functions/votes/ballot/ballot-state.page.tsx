@@ -15,6 +15,7 @@ import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
 import { receiptMessages } from "./receipts/receipts.messages.ts";
 import { finalResults, describeResult } from "../results/results.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
+import { RequestLinks } from "./requests/requests.page.tsx";
 
 /**
  * Why a ballot link cannot be used to vote now. `written`: one person entered the member's written
@@ -107,6 +108,7 @@ export const BallotStatePage = (props: Props) => {
       ) : (
         <p>{status === "closed" ? messages.result : messages.until(closesAt)}</p>
       )}
+      {status !== "closed" && <RequestLinks session={session} />}
       {namesContact(status) && (
         <p>
           {messages.whenWrong}{" "}

@@ -26,11 +26,12 @@ export const ballotMessages = defineMessages({
     places: (places: number) =>
       `Được chọn “Đồng ý” cho nhiều nhất ${places} đối tượng nhận Cờ thi đua.`,
     opinion: (name: string) => `Ý kiến của ông/bà về ${name}`,
-    reason: "Cần bổ sung điều gì?",
+    reason: "Lý do trả lại",
     reasonHint:
-      "Chỉ điền khi chọn “Đề nghị bổ sung hồ sơ”. Lý do được gửi cho đơn vị đề nghị, không ghi tên ông/bà. Ví dụ: thiếu xác nhận thuế năm 2021.",
+      "Đơn vị chỉ nhận lý do này, không kèm tên ông/bà, nếu hồ sơ không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
+    askNow: "Cần bổ sung ngay, xin gửi đề nghị ở trên và chưa bỏ phiếu.",
     asksForMore:
-      "Khi từ một phần ba số thành viên chọn “Đề nghị bổ sung hồ sơ”, hồ sơ được trả lại để bổ sung.",
+      "Hồ sơ chỉ được trả lại sau khi kiểm phiếu, nếu không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
     dossier: "Đọc hồ sơ",
     showBeside: "Hiện hồ sơ ở bên trái",
     pane: "Hồ sơ của đối tượng được chọn",
@@ -145,11 +146,12 @@ export const ballotMessages = defineMessages({
     note: "Preparatory note",
     places: (places: number) => `You may agree to at most ${places} nominees for the flag.`,
     opinion: (name: string) => `Your vote on ${name}`,
-    reason: "What needs to be added?",
+    reason: "Reason for returning",
     reasonHint:
-      "Only needed if you choose “Ask for a supplement”. The reason is sent to the nominating unit without your name. Example: the 2021 tax confirmation is missing.",
+      "The unit gets this reason, without your name, only if the nominee fails and a third of the members choose “Return the dossier”.",
+    askNow: "To get something now, send a request above and do not vote yet.",
     asksForMore:
-      "A dossier is returned for completion if a third of the members choose “Ask for a supplement”.",
+      "A dossier is returned only after the count, if the nominee fails and a third of the members choose “Return the dossier”.",
     dossier: "Read the dossier",
     showBeside: "Show the dossier on the left",
     pane: "Dossier of the selected nominee",

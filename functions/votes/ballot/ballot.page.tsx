@@ -23,12 +23,16 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
+import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
+import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
+import { RequestsFold } from "./requests/requests.page.tsx";
 
 type Props = {
   readonly session: SessionSummary & Pick<Session, "voterChanges">;
   readonly paper: BallotPaper;
   readonly histories: ReadonlyMap<string, EarlierAwards>;
   readonly form: FormState;
+  readonly requestCounts?: readonly RequestCount[];
   /** The submission contained a field or value that the form does not offer. */
   readonly notOffered?: boolean;
   /** Whether the voter may name a deputy. */
@@ -98,6 +102,7 @@ export const BallotPage = (props: Props) => {
         <p>{messages.how}</p>
         <p>{messages.secret}</p>
         <p>{messages.asksForMore}</p>
+        {session.body === "council" && <p>{requestMessages[pageContext.language].noBallot}</p>}
       </Fold>
       {session.note !== "" && (
         <Fold title={messages.note} open={session.note.length <= maxUnfoldedNoteChars}>
@@ -158,7 +163,8 @@ type NomineeProps = Props & {
   readonly number: number;
 };
 
-const NomineeQuestion = ({ paper, histories, form, candidate, number }: NomineeProps) => {
+const NomineeQuestion = (props: NomineeProps) => {
+  const { session, paper, histories, form, candidate, number, requestCounts = [] } = props;
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ballotMessages[language];
@@ -231,6 +237,12 @@ const NomineeQuestion = ({ paper, histories, form, candidate, number }: NomineeP
           </div>
         </Fold>
       </div>
+      {session.body === "council" && (
+        <RequestsFold
+          candidate={candidate}
+          count={requestCounts.find(({ nominationId }) => nominationId === id)}
+        />
+      )}
       {paper.recused.has(id) ? (
         <p>
           <strong>

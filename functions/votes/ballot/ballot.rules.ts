@@ -35,6 +35,7 @@ export type BallotPaper = {
   /** Maximum number of flag nominees the voter may agree to. Undefined if there is no quota. */
   readonly places: number | undefined;
   readonly inBloc?: true;
+  readonly inCouncil?: true;
 };
 
 export const buildBallotPaper = (session: Session, voter: Voter, round: number): BallotPaper => {
@@ -48,6 +49,7 @@ export const buildBallotPaper = (session: Session, voter: Voter, round: number):
     withdrawn: withdrawnIds(session, round),
     places: candidates.some(hasLimitedPlaces) ? freePlacesInRound(session, round) : undefined,
     ...(session.allianceId !== undefined && { inBloc: true }),
+    ...(session.body === "council" && { inCouncil: true }),
   };
 };
 
@@ -79,12 +81,13 @@ export const ballotForm = (language: Language, paper: BallotPaper, wording?: Bal
   const messages = ballotMessages[language];
   const { choices } = voteMessages[language];
   const options = VoteChoice.options.map((value) => ({ value, label: choices[value] }));
+  const hint = paper.inCouncil ? `${messages.reasonHint} ${messages.askNow}` : messages.reasonHint;
   const fields: Fields = Object.fromEntries(
     votableCandidates(paper).flatMap(({ nominationId: id, name }): [string, FieldDefinition][] => {
       const label = (wording?.question ?? messages.opinion)(name);
       const reason = field.prose({
         label: messages.reason,
-        hint: wording ? undefined : messages.reasonHint,
+        hint: wording ? undefined : hint,
         error: messages.errors["reason-missing"](name),
         maxChars: sessionRules.maxReasonLength,
         printed: true,

@@ -19,6 +19,8 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { ResubmissionCard } from "../../nominations/dossier/view/resubmission.page.tsx";
 import type { Resubmission } from "../../nominations/dossier/view/resubmission.rules.ts";
 import type { StageResult } from "../../nominations/dossier/view/stage-results.rules.ts";
+import type { CouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
+import { RequestsSection } from "../../nominations/questions/council-requests.page.tsx";
 
 type Props = {
   /** The page is shown inside the ballot. */
@@ -30,6 +32,7 @@ type Props = {
   readonly files: readonly AcceptedFile[];
   readonly resubmission?: Resubmission | undefined;
   readonly results?: readonly StageResult[];
+  readonly requests?: readonly CouncilRequest[];
   readonly history: EarlierAwards;
   /** The pledge that the nominee's unit made for the year. */
   readonly pledge: Pledge | undefined;
@@ -73,6 +76,10 @@ export const CandidatePage = (props: Props) => {
         pledge={props.pledge}
         history={props.history}
         declaredAwards={candidate.declaredAwards}
+      />
+      <RequestsSection
+        requests={props.requests ?? []}
+        fileUrl={(file) => `${pagePathname(pageContext)}/files/${file}`}
       />
       <ConsultationsSection consulted={props.consulted} />
       <PublicObjections objections={props.objections} />

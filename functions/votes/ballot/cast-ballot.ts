@@ -41,6 +41,7 @@ const dependencies = [
   providers.links,
   providers.mailer,
   providers.mailRecords,
+  providers.nominations,
   providers.publicUrl,
   providers.registry,
   providers.seating,
@@ -110,13 +111,16 @@ async function resendReceipt(
 type FormProps = Partial<Pick<Parameters<typeof BallotPage>[0], "form" | "notOffered">>;
 
 const showBallotForm = async (
-  deps: Pick<Deps, "ballotBoxes" | "registry">,
+  deps: Pick<Deps, "ballotBoxes" | "nominations" | "registry">,
   { session, voter, pageContext, mandate }: VotingContext,
   formProps: FormProps,
   status: number,
 ): Promise<Reply> => {
   const paper = buildBallotPaper(session, voter, session.round);
-  const histories = await loadCandidateAwards(deps, paper.candidates);
+  const [histories, requestCounts] = await Promise.all([
+    loadCandidateAwards(deps, paper.candidates),
+    session.body === "council" ? deps.nominations.listRequestCounts(session.id) : [],
+  ]);
   const mayNameDeputy = !mandate && absenceRuleFor(session).deputies !== "none";
   const representedMember = mandate && voter.name;
   const opinion =
@@ -128,6 +132,7 @@ const showBallotForm = async (
       session,
       paper,
       histories,
+      requestCounts,
       mayNameDeputy,
       representedMember,
       ...formProps,

@@ -22,6 +22,10 @@ import { CandidatePage } from "./candidate.page.tsx";
 import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
 import { loadResubmission } from "../../nominations/dossier/view/load-resubmission.ts";
 import { listStageResults } from "../../nominations/dossier/view/stage-results.rules.ts";
+import {
+  extractRequests,
+  findAddendumFile,
+} from "../../nominations/questions/council-requests.rules.ts";
 
 type LinkRequest = Pick<
   PageRequest<{ id: string; file?: string }>,
@@ -78,10 +82,16 @@ export async function showCandidateDossier(
       scores,
       pledge,
       results: listStageResults(events),
+      requests: extractRequests(events),
       consulted: extractConsultations(events, deps.clock.now()),
       objections: extractAnsweredObjections(events),
     });
   }
+  const addendum = findAddendumFile(
+    await deps.nominations.listEvents(candidate.nominationId),
+    fileId,
+  );
+  if (addendum) return open(addendum, await deps.files.createViewUrl(addendum));
   return redirectToSubmittedFile(deps, dossier, files, fileId, open);
 }
 

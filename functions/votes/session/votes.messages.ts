@@ -54,7 +54,7 @@ export const voteMessages = defineMessages({
     choices: {
       agree: "Đồng ý",
       disagree: "Không đồng ý",
-      return: "Đề nghị bổ sung hồ sơ",
+      return: "Trả lại hồ sơ",
       abstain: "Không có ý kiến",
     },
     outcomes: {
@@ -125,7 +125,7 @@ export const voteMessages = defineMessages({
     choices: {
       agree: "Agree",
       disagree: "Do not agree",
-      return: "Ask for a supplement",
+      return: "Return the dossier",
       abstain: "Abstain",
     },
     outcomes: {

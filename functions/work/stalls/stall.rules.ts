@@ -16,6 +16,7 @@ import { findUnansweredQuestions } from "../../nominations/questions/offices.rul
 import { currentStageName } from "../../nominations/dossier/dossier-work.rules.ts";
 import type { Work } from "../kinds.rules.ts";
 import { isLate, isPaused } from "../task.rules.ts";
+import { isCouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
 
 /** Working days after a reminder or recent activity before a nomination counts as stalled. */
 const graceWorkingDays = 2;
@@ -140,7 +141,9 @@ function detectInactivity(
 ): Stall | undefined {
   const openedAt = stage?.openedAt ?? nomination.since;
   const lastEvent = (...kinds: readonly EventKind[]) =>
-    events?.findLast(({ kind, at }) => at >= openedAt && kinds.includes(kind));
+    events?.findLast(
+      (event) => event.at >= openedAt && kinds.includes(event.kind) && !isCouncilRequest(event),
+    );
   if (isWithinGrace(lastEvent("reminded")?.at ?? nomination.wait?.remindedAt?.at(-1), now))
     return undefined;
   const vote = lastEvent("undecided");

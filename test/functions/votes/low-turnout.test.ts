@@ -192,7 +192,7 @@ describe("secret ballots", () => {
       ({ code }) => String(body).includes(code),
     );
     expect(shown.map(({ choice }) => choice)).toEqual(["agree", "return"]);
-    expect(String(body)).toContain("<strong>Đề nghị bổ sung hồ sơ</strong>");
+    expect(String(body)).toContain("<strong>Trả lại hồ sơ</strong>");
   });
 
   it("verify against an older chain that recorded their counts, which the timeline hides", async () => {

@@ -2,7 +2,11 @@ import { demoUsers, demoReviewerFor } from "../../../infra/scenarios/demo/demo-u
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";
 import { createScenarioContext } from "../../../infra/scenarios/demo/scenario.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
-import { signedInBrowser, type BrowserPage } from "../../../infra/scenarios/demo/browser.ts";
+import {
+  signedInBrowser,
+  type BrowserPage,
+  createBrowser,
+} from "../../../infra/scenarios/demo/browser.ts";
 import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
 import type { VoteChoice } from "../../../schemas/votes/session.ts";
 import type { SeasonHost } from "../season-host.ts";
@@ -10,6 +14,9 @@ import { createSubmittedNomination } from "../create-nomination.ts";
 import { nameDeputy, loadOpinionBallot, enterWrittenOpinion } from "./absent-members.ts";
 import { voteByMail, type ChoicePicker } from "./ballots.ts";
 import type { PlayedSession } from "./play-cluster.ts";
+import { waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
+import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
+import { officerOf } from "../../browser/cooperatives.ts";
 
 const seasonId = "bang-khen-2022";
 /** Returns the id and email address of the numbered council member. */
@@ -90,6 +97,33 @@ const choicePickers: readonly ChoicePicker[] = Array.from({ length: 14 }, (_, at
           : "disagree";
 });
 
+export const councilRequest = {
+  asker: councilMember(7),
+  text: "Xin gửi giấy chứng nhận OCOP.",
+} as const;
+
+async function askUnit(url: string, { title, nominations }: PlayedSession): Promise<void> {
+  const { asker, text } = councilRequest;
+  const ballot = await waitForEmailedLink(url, asker.email, "ballot", title);
+  const path = `${ballot}/nominations/${nominations.get("Siu Được")}/requests`;
+  const browser = createBrowser(url);
+  await browser.send(await browser.open(path), ({ action }) => action === url + path, {
+    request: text,
+  });
+}
+
+async function answerCouncil(season: SeasonHost): Promise<void> {
+  const { url } = season;
+  const link = await waitForEmailedLink(url, officerOf("htx-nam-yang"), "question", "OCOP");
+  const browser = createBrowser(url);
+  const upload = (await browser.open(link)).forms.find(({ multipart }) => multipart)!;
+  await browser.upload(upload, readSampleDossier("htx-nam-yang", "FLAG_VCA")[0]!);
+  await season.settled();
+  await browser.send(await browser.open(link), ({ fields }) => fields.has("answer-1"), {
+    "answer-1": "Hợp tác xã xin gửi kèm.",
+  });
+}
+
 /**
  * Plays a council vote of fifteen members: eleven vote by link, two in writing, one by a deputy and
  * one not at all.
@@ -99,6 +133,7 @@ export const playCouncil = async (season: SeasonHost) => {
   const title = "Hội đồng xét tặng Bằng khen năm 2022";
   const voted = await openCouncilSession(season, title, "2022-10-24", councilNominees);
   const [firstPicker, ...rest] = choicePickers;
+  await askUnit(url, voted);
   const after = await nameDeputy(url, councilMember(14).email, voted, deputy);
   const readers = { desk: demoUsers.desk, other: councilMember(1).email };
   const twelfth = await enterWrittenOpinion(url, readers, councilMember(12), voted, firstPicker!);
@@ -115,6 +150,7 @@ export const playCouncil = async (season: SeasonHost) => {
     voted,
     choicePickers[13]!,
   );
+  await answerCouncil(season);
   await createScenarioContext(url).scene("2022-10-24T17:05", "the time is over", () =>
     season.settled(),
   );

@@ -40,6 +40,7 @@ import { buildReportWrites } from "../report-rows.ts";
 import { buildStageSumWrites } from "../report-sums.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import { buildRequestCountWrite, createCouncilRequestMethods } from "./council-requests.ts";
 
 const pageSize = 50;
 
@@ -147,6 +148,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       ...buildReportWrites(before, saved),
       ...buildPublicationWrites(before, saved),
       ...objections.map(buildObjectionWrite),
+      ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
       ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
       ...chained.map((event): TableWrite => ({
         put: {
@@ -190,6 +192,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       nominations.map(({ id, visit }) => keys.stage(id, visit)),
     ),
   ...createDossierRowMethods(table),
+  ...createCouncilRequestMethods(table),
   findDossier: (id, version) => table.get(DossierVersion, keys.dossier(id, version)),
 
   ...createPublicationMethods(table),

@@ -8,13 +8,26 @@ import { questionMessages } from "../../questions/questions.messages.ts";
 import type { AnsweredObjection } from "../objections.rules.ts";
 import { objectionMessages } from "../objections.messages.ts";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { isCouncilRequest, selectRequests } from "../../questions/council-requests.rules.ts";
+import { RequestList } from "../../questions/council-requests.page.tsx";
 
-type Props = { readonly questions: readonly Question[] };
+type Props = {
+  readonly questions: readonly Question[];
+  readonly fileUrl?: ((fileId: string) => string) | undefined;
+};
 
 /** Renders the questions to a unit, each with its answer. */
-export const QuestionList = ({ questions }: Props) => {
+export const QuestionList = ({ questions, fileUrl }: Props) => (
+  <>
+    <ReviewerQuestions questions={questions.filter((question) => !isCouncilRequest(question))} />
+    <RequestList requests={selectRequests(questions)} fileUrl={fileUrl} />
+  </>
+);
+
+const ReviewerQuestions = ({ questions }: Props) => {
   const { language } = usePageContext();
   const messages = questionMessages[language];
+  if (questions.length === 0) return null;
   return (
     <dl class="summary">
       {questions.map(({ text, from, at, answer }) => (

@@ -2,11 +2,7 @@ import type { Child } from "hono/jsx";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { Criterion } from "../../../../schemas/nominations/scale.ts";
-import type {
-  AwardedPoints,
-  ScoreLine,
-  ScoreSheet,
-} from "../../../../schemas/nominations/scores.ts";
+import type { ScoreLine, ScoreSheet } from "../../../../schemas/nominations/scores.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { FormField } from "../../../platform/forms/form.page.tsx";
@@ -48,24 +44,20 @@ export const CriterionFields = ({ criterion, number, children }: CriterionProps)
 type PointsFieldsProps = {
   readonly form: FormState;
   readonly lines: readonly ScoreLine[];
-  readonly column: Exclude<ScoreColumn, "self">;
 };
 
-/** Renders the fields of `pointsFields`, each criterion next to its earlier scores. */
-export const PointsFields = ({ form, lines, column }: PointsFieldsProps) => {
+/** Renders the cross-checker's fields, each criterion next to the unit's own score. */
+export const PointsFields = ({ form, lines }: PointsFieldsProps) => {
   const { language, errors, input } = form;
   const messages = scoreMessages[language];
   return (
     <>
       {lines.map((line, index) => {
-        const { criterion, checked } = line;
+        const { criterion } = line;
         const reason = `reason-${criterion.id}`;
         return (
           <CriterionFields criterion={criterion} number={index + 1}>
             <p class="as-typed">{formatSelfScore(line, language)}</p>
-            {column === "appraised" && checked && (
-              <p class="as-typed">{`${messages.columns.checked}: ${formatPoints(checked)}`}</p>
-            )}
             <FormField form={form} name={`points-${criterion.id}`} />
             <details
               open={
@@ -78,9 +70,6 @@ export const PointsFields = ({ form, lines, column }: PointsFieldsProps) => {
           </CriterionFields>
         );
       })}
-      {column === "appraised" && (
-        <p>{messages.totals(formatTotal(lines, "self"), formatTotal(lines, "checked"))}</p>
-      )}
     </>
   );
 };
@@ -96,9 +85,6 @@ const formatSelfScore = ({ self }: ScoreLine, language: Language): string => {
 
 const formatReached = ({ reached }: ScoreLine["self"], language: Language): readonly string[] =>
   reached === "" ? [] : [`${scoreMessages[language].reachedShort}: ${reached}`];
-
-const formatPoints = ({ points, reason }: AwardedPoints): string =>
-  reason === undefined ? String(points) : `${points}. ${reason}`;
 
 type TableProps = {
   readonly award: AwardCode;

@@ -3,17 +3,20 @@ import { assetPaths } from "../../assets/paths.ts";
 import { viewerMessages } from "../../messages/viewer.messages.ts";
 import { HeadBasics } from "../head-basics.tsx";
 import { usePageContext } from "../use-page-context.ts";
+import { DraftScript } from "../layout.tsx";
 
 type BesideProps = {
   /** What is read: left on a wide screen, first on a narrow one. */
   readonly documents: Child;
   readonly title: string;
+  /** The form has a table of scores, so it is the wider part and scrolls with the page. */
+  readonly isScoring?: boolean;
   readonly children?: Child;
 };
 
 /** Documents beside a form that stays in sight. Use it in a `board` layout. */
-export const Beside = ({ documents, title, children }: BesideProps) => (
-  <div class="beside">
+export const Beside = ({ documents, title, isScoring = false, children }: BesideProps) => (
+  <div class={isScoring ? "beside scoring" : "beside"}>
     <div>{documents}</div>
     <section class="answer-side" aria-labelledby="your-answer">
       <h2 id="your-answer">{title}</h2>
@@ -52,6 +55,8 @@ export const Viewer = ({ href, title, isPdf }: ViewerProps) => {
 
 type FramedLayoutProps = {
   readonly title: string;
+  /** The form and the links to its errors stay in the frame, and its input is kept as a draft. */
+  readonly hasForm?: boolean;
   readonly children?: Child;
 };
 
@@ -59,17 +64,17 @@ type FramedLayoutProps = {
  * The HTML document around a framed page: no header or footer, and links open a new tab. The label
  * tells its `main` from that of the page around it.
  */
-export const FramedLayout = ({ title, children }: FramedLayoutProps) => {
+export const FramedLayout = ({ title, hasForm = false, children }: FramedLayoutProps) => {
   const { language } = usePageContext();
   return (
     <html lang={language}>
       <head>
         <HeadBasics title={title} />
-        <base target="_blank" />
+        {hasForm ? <DraftScript /> : <base target="_blank" />}
         <script src={assetPaths.viewer} defer></script>
       </head>
       <body>
-        <main class="framed" aria-label={title}>
+        <main class={hasForm ? "framed fitted" : "framed"} aria-label={title}>
           {children}
         </main>
       </body>

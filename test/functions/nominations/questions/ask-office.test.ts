@@ -5,7 +5,7 @@ import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-ta
 import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
 import { answerForOffice } from "../../../../functions/nominations/questions/answer-for-office.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
-import { handleQuestionsPage } from "../../../../functions/nominations/questions/handle-questions-page.ts";
+import { handleQuestionsPage } from "../../../../functions/tracking/questions/handle-questions-page.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sendReminders as remindAll } from "../../../../functions/desk/actions/remind.ts";
-import { answerQuestionsByLink } from "../../../../functions/nominations/questions/answer-by-link.ts";
+import { answerQuestionsByLink } from "../../../../functions/tracking/questions/answer-by-link.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
-import { handleQuestionsPage } from "../../../../functions/nominations/questions/handle-questions-page.ts";
+import { handleQuestionsPage } from "../../../../functions/tracking/questions/handle-questions-page.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import {

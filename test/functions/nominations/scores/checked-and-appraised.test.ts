@@ -93,7 +93,10 @@ it("another alliance cross-checks by link, the appraiser starts from its points,
   expect((await appraise(1)).page).toMatch(/name="points-thanh-lap-moi"[^>]*value="45"/);
   // An appraiser who sides with the unit against the cross-check must give a reason; following the
   // cross-check needs none.
-  expect((await appraise(1, pointsForm("60", "40"))).status).toBe(422);
+  const shownReasons = (page: string) => page.match(/<tr class="why">/g) ?? [];
+  expect(shownReasons((await appraise(1)).page)).toHaveLength(0);
+  const unexplained = await appraise(1, pointsForm("60", "40"));
+  expect([unexplained.status, shownReasons(unexplained.page).length]).toEqual([422, 1]);
   expect((await appraise(1, pointsForm("45", "38"))).status).toBe(303);
   expect(await deps.nomination(1)).toMatchObject({
     appraisedScore: 83,

@@ -9,11 +9,13 @@ import { handleUnitAnswer } from "./handle-unit-answer.ts";
 
 const dependencies = [
   providers.clock,
+  providers.files,
   providers.links,
   providers.mailer,
   providers.nominations,
   providers.publicUrl,
   providers.registry,
+  providers.sessions,
 ];
 
 /** Lets an officer read (GET) and answer (POST) questions through an emailed link. */

@@ -6,17 +6,19 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { findAllianceManagerSeat, findOwnerSeat } from "../../platform/pure/permissions.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { loadReadableNomination } from "../dossier/find-nomination.ts";
+import { loadReadableNomination } from "../../nominations/dossier/find-nomination.ts";
 import { handleUnitAnswer } from "./handle-unit-answer.ts";
-import { askUnitOrOffice } from "./ask-office.ts";
+import { askUnitOrOffice } from "../../nominations/questions/ask-office.ts";
 
 const dependencies = [
   providers.clock,
+  providers.files,
   providers.hasher,
   providers.mailer,
   providers.nominations,
   providers.publicUrl,
   providers.registry,
+  providers.sessions,
 ];
 
 /**

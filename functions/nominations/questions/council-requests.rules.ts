@@ -1,0 +1,64 @@
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
+import { AddendumFile, type RequestCount } from "../../../schemas/nominations/council-request.ts";
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
+import { extractQuestions, type Question } from "./questions.rules.ts";
+
+/** A question to the unit by a member of the council, who is never recorded. */
+export type CouncilRequest = Question & {
+  readonly sessionId: Id;
+  /** The closing time of the vote when the request was made. */
+  readonly due: Instant;
+  readonly files: readonly AddendumFile[];
+};
+
+/** The author of every request, as events and emails name them. */
+export const anonymousMember = "Một thành viên Hội đồng";
+
+export const buildRequestFacts = (sessionId: Id, due: Instant) => ({ askedIn: sessionId, due });
+
+export const isCouncilRequest = ({ facts }: Pick<NewEvent, "facts">): boolean =>
+  facts["askedIn"] !== undefined;
+
+export function buildAddendumFacts(files: readonly AcceptedFile[]): NewEvent["facts"] {
+  return files.length === 0 ? {} : { addendum: JSON.stringify(AddendumFile.array().parse(files)) };
+}
+
+/** Keeps the council's requests, of all sessions or of one. */
+export function selectRequests(questions: readonly Question[], ofSession?: Id): CouncilRequest[] {
+  return questions.flatMap((question) => {
+    const { askedIn: sessionId, due = question.at } = question.facts;
+    if (sessionId === undefined || sessionId !== (ofSession ?? sessionId)) return [];
+    const files = AddendumFile.array().parse(
+      JSON.parse(question.answer?.facts["addendum"] ?? "[]"),
+    );
+    return [{ ...question, sessionId, due, files }];
+  });
+}
+
+export const extractRequests = (events: readonly NewEvent[], ofSession?: Id): CouncilRequest[] =>
+  selectRequests(extractQuestions(events), ofSession);
+
+export function findAddendumFile(
+  events: readonly NewEvent[],
+  fileId: string | undefined,
+): AddendumFile | undefined {
+  return extractRequests(events)
+    .flatMap(({ files }) => files)
+    .find(({ id }) => id === fileId);
+}
+
+export function countRequests(
+  events: readonly NewEvent[],
+  { sessionId, nominationId }: Pick<RequestCount, "nominationId" | "sessionId">,
+): RequestCount {
+  const requests = extractRequests(events, sessionId);
+  const answeredAt = requests.flatMap(({ answer }) => answer?.at ?? []).toSorted();
+  return {
+    sessionId,
+    nominationId,
+    asked: requests.length,
+    open: requests.length - answeredAt.length,
+    ...(answeredAt.length > 0 && { lastAnsweredAt: answeredAt.at(-1) }),
+  };
+}

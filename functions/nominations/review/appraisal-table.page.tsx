@@ -1,0 +1,102 @@
+import type { ScoreLine } from "../../../schemas/nominations/scores.ts";
+import {
+  fieldAriaAttributes,
+  FieldMessage,
+  TextArea,
+} from "../../platform/components/forms/field.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { needsReason } from "../scores/points-form.rules.ts";
+import { scoreMessages } from "../scores/scores.messages.ts";
+import { minDifferenceNeedingReason, parsePoints, sumScoreColumn } from "../scores/scores.rules.ts";
+
+type Props = { readonly form: FormState; readonly lines: readonly ScoreLine[] };
+
+/** The appraiser's points beside the earlier ones. points.js adds the total and reveals reasons. */
+export const AppraisalTable = ({ form, lines }: Props) => {
+  const { columns, criterionShort, total } = scoreMessages[form.language];
+  return (
+    <table class="points">
+      <thead>
+        <tr>
+          <th scope="col">{criterionShort}</th>
+          {Object.values(columns).map((title) => (
+            <th scope="col" class="number">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map((line) => (
+          <CriterionRows form={form} line={line} />
+        ))}
+      </tbody>
+      <tfoot>
+        <tr>
+          <th scope="row">{total}</th>
+          <td class="number">{sumScoreColumn(lines, "self") ?? "–"}</td>
+          <td class="number">{sumScoreColumn(lines, "checked") ?? "–"}</td>
+          <td class="number">
+            <output></output>
+          </td>
+        </tr>
+      </tfoot>
+    </table>
+  );
+};
+
+const CriterionRows = ({ form, line }: { readonly form: FormState; readonly line: ScoreLine }) => {
+  const { language, input, errors } = form;
+  const messages = scoreMessages[language];
+  const { criterion, self, checked } = line;
+  const { id, name, most, unit, target } = criterion;
+  const points = { name: `points-${id}`, label: name, errors };
+  const reasonName = `reason-${id}`;
+  const reason = input.get(reasonName) ?? "";
+  const pointsNeedingReason = Array.from({ length: most + 1 }, (_, value) => value).filter(
+    (value) => needsReason(line, value, "appraised"),
+  );
+  const given = parsePoints(input.get(points.name) ?? "", criterion);
+  const showsReason = reason !== "" || pointsNeedingReason.some((value) => value === given);
+  const facts = [
+    messages.most(most),
+    ...(self.reached === "" ? [] : [`${messages.reachedShort}: ${self.reached} (${unit})`]),
+    ...(target === undefined ? [] : [messages.target(target)]),
+  ];
+  return (
+    <>
+      <tr>
+        <th scope="row">
+          <label for={points.name}>{name}</label>
+          <span class="facts">{facts.join(". ")}</span>
+          <FieldMessage {...points} />
+        </th>
+        <td class="number">{self.points ?? "–"}</td>
+        <td class="number">{checked?.points ?? "–"}</td>
+        <td class="number">
+          <input
+            id={points.name}
+            name={points.name}
+            type="text"
+            inputmode="numeric"
+            value={input.get(points.name) ?? ""}
+            data-needs-reason={pointsNeedingReason.join(" ")}
+            {...fieldAriaAttributes(points)}
+          />
+        </td>
+      </tr>
+      <tr class="why" hidden={!showsReason}>
+        <td colspan={4}>
+          <TextArea
+            name={reasonName}
+            label={messages.reason}
+            hint={messages.reasonHint(minDifferenceNeedingReason(criterion))}
+            value={reason}
+            errors={errors}
+            rows={1}
+          />
+        </td>
+      </tr>
+    </>
+  );
+};

@@ -1,0 +1,126 @@
+import type { Id } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import {
+  buildUnitQuestionMails,
+  type QuestionDeps,
+} from "../../../nominations/questions/ask-unit.ts";
+import {
+  anonymousMember,
+  buildRequestFacts,
+  extractRequests,
+} from "../../../nominations/questions/council-requests.rules.ts";
+import { requestMessages } from "../../../nominations/questions/council-requests.messages.ts";
+import { recordQuestionOrAnswer } from "../../../nominations/questions/record-question.ts";
+import { serveForm } from "../../../platform/forms/serve-form.ts";
+import { frameable, isFramedRequest } from "../../../platform/http/framing.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type PageRequest } from "../../../platform/page.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { htmlReply, type Reply } from "../../../platform/reply.ts";
+import { resolveBallotLink } from "../ballot-link.ts";
+import { requestMail, requestReminderMail } from "./requests.mails.ts";
+import { RequestsPage } from "./requests.page.tsx";
+import { findReminderTime, findRequestObstacle, requestForm } from "./requests.rules.ts";
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.links,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
+
+/**
+ * Shows a council member the requests about a nominee, and sends another to the unit. The page is the
+ * same before and after voting, and nothing about the member is passed on.
+ */
+export async function askByBallot(
+  deps: DepsFrom<typeof dependencies>,
+  request: Pick<
+    PageRequest<{ id: string }>,
+    "form" | "method" | "pageContext" | "params" | "query"
+  > & {
+    readonly token: string;
+  },
+): Promise<Reply> {
+  const { pageContext, params, query, token } = request;
+  const resolved = await resolveBallotLink(deps, token);
+  if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+  const { session } = resolved;
+  const candidate = session.candidates.find(({ nominationId }) => nominationId === params.id);
+  if (!candidate || session.body !== "council")
+    throw new NotFound(`Session ${session.id} takes no requests about this nominee`);
+  const id = candidate.nominationId;
+  const path = routes.ballotRequests(token, id);
+  const isFramed = isFramedRequest(request);
+  const obstacle = findRequestObstacle(resolved, id, deps.clock.now());
+  const pageProps = {
+    candidate,
+    obstacle,
+    isFramed,
+    action: isFramed ? `${path}?framed` : path,
+    ballotUrl: routes.ballot(token),
+    fileUrl: (file: string) => routes.ballotNominationFile(token, id, file),
+    requests: extractRequests(await deps.nominations.listEvents(id), session.id),
+    isSent: query.has("said"),
+  };
+  const definition = requestForm(pageContext.language);
+  if (obstacle && request.method === "POST") {
+    const form = { ...definition.parse(request.form), errors: [] };
+    return htmlReply(pageContext, RequestsPage, { ...pageProps, form }, 409);
+  }
+  return serveForm(request, {
+    form: definition,
+    render: (form) => RequestsPage({ ...pageProps, form }),
+    save: async ({ request: text }) => {
+      const { outcome } = await recordRequest(deps, session, id, text);
+      const { refusals } = requestMessages[pageContext.language];
+      if (outcome === "full" || outcome === "over")
+        return {
+          errors: { request: refusals[outcome === "full" ? "full" : "closed"] },
+          status: 409,
+        };
+      return `${path}?${isFramed ? "framed&" : ""}said=asked`;
+    },
+  });
+}
+
+/** Takes no voter, so that it cannot store one. */
+function recordRequest(
+  deps: QuestionDeps,
+  { id: sessionId, closesAt: due }: Pick<Session, "closesAt" | "id">,
+  nominationId: Id,
+  text: string,
+) {
+  const entry = { question: text, facts: buildRequestFacts(sessionId, due) };
+  return recordQuestionOrAnswer(
+    deps,
+    nominationId,
+    anonymousMember,
+    entry,
+    async (nomination, number) => {
+      const request = { number, text, due };
+      const remindAt = findReminderTime(due, deps.clock.now());
+      const mails = await Promise.all([
+        buildUnitQuestionMails(deps, nomination, request, requestMail),
+        remindAt === undefined
+          ? []
+          : buildUnitQuestionMails(deps, nomination, { ...request, remindAt }, requestReminderMail),
+      ]);
+      return mails.flat();
+    },
+  );
+}
+
+export const handler = page({
+  name: "ask-by-ballot",
+  for: "link",
+  run: frameable(inject(dependencies, askByBallot)),
+});

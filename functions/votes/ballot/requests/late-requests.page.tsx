@@ -1,0 +1,49 @@
+import type { Id } from "../../../../schemas/primitives.ts";
+import { requestMessages } from "../../../nominations/questions/council-requests.messages.ts";
+import { RequestList } from "../../../nominations/questions/council-requests.page.tsx";
+import type { CouncilRequest } from "../../../nominations/questions/council-requests.rules.ts";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+
+export type LateRequests = {
+  readonly nominationId: Id;
+  readonly name: string;
+  readonly open: number;
+  readonly hasLateAnswer: boolean;
+  readonly requests: readonly CouncilRequest[];
+};
+
+/** Warns the signer of what the council asked for and did not get before it voted. */
+export const LateRequestsNotice = ({ late }: { readonly late: readonly LateRequests[] }) => {
+  const pageContext = usePageContext();
+  const messages = requestMessages[pageContext.language];
+  if (late.length === 0) return null;
+  return (
+    <Notice kind="warning" title={messages.toSigner}>
+      {late.map(({ nominationId, name, open, hasLateAnswer, requests }) => {
+        const dossier = `${pagePathname(pageContext)}/nominations/${nominationId}`;
+        const facts = [
+          ...(open > 0 ? [messages.stillOpen(open)] : []),
+          ...(hasLateAnswer ? [messages.lateAnswer] : []),
+        ];
+        return (
+          <>
+            <p>
+              <a href={`${dossier}#requests`} target="_blank">
+                {name}
+              </a>
+              : {facts.join("; ")}
+            </p>
+            <RequestList
+              requests={requests}
+              fileUrl={(file) =>
+                `${pagePathname(pageContext)}/nominations/${nominationId}/files/${file}`
+              }
+            />
+          </>
+        );
+      })}
+    </Notice>
+  );
+};

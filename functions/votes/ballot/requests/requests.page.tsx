@@ -1,0 +1,125 @@
+import type { RequestCount } from "../../../../schemas/nominations/council-request.ts";
+import { remainingCandidates } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import type { Candidate, Session } from "../../../../schemas/votes/session.ts";
+import { requestMessages } from "../../../nominations/questions/council-requests.messages.ts";
+import { RequestList } from "../../../nominations/questions/council-requests.page.tsx";
+import type { CouncilRequest } from "../../../nominations/questions/council-requests.rules.ts";
+import { FramedLayout } from "../../../platform/components/documents/viewer.tsx";
+import { Fold } from "../../../platform/components/fold.tsx";
+import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { LinkList } from "../../../platform/components/link-list.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { Form, FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { viewerMessages } from "../../../platform/messages/viewer.messages.ts";
+import { type PageContext, pagePathname } from "../../../platform/pure/page-context.ts";
+import type { RequestObstacle } from "./requests.rules.ts";
+
+type Props = {
+  readonly candidate: Candidate;
+  readonly requests: readonly CouncilRequest[];
+  readonly obstacle: RequestObstacle | undefined;
+  readonly isFramed: boolean;
+  readonly isSent: boolean;
+  readonly action: string;
+  readonly ballotUrl: string;
+  readonly fileUrl: (fileId: string) => string;
+  readonly form: FormState;
+};
+
+export const RequestsPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { candidate, obstacle, form } = props;
+  const messages = requestMessages[language];
+  const unsent = form.input.get("request") ?? "";
+  const content = (
+    <>
+      <FormProblems form={form} />
+      {props.isSent && (
+        <Notice kind="done" title={messages.asked}>
+          <p>{messages.askedNext}</p>
+        </Notice>
+      )}
+      {obstacle && unsent !== "" && (
+        <Notice kind="problem" title={messages.notSent}>
+          <p class="as-typed">{unsent}</p>
+        </Notice>
+      )}
+      <RequestList requests={props.requests} fileUrl={props.fileUrl} />
+      {obstacle ? (
+        <p>{messages.refusals[obstacle]}</p>
+      ) : (
+        <Form form={form} action={props.action} class={props.isFramed ? "" : "card"}>
+          <FormFields form={form} />
+          <p>
+            <Button kind="secondary">{messages.send}</Button>
+          </p>
+          <p class="facts">{messages.noBallot}</p>
+        </Form>
+      )}
+    </>
+  );
+  return props.isFramed ? (
+    <FramedLayout title={`${messages.title}: ${candidate.name}`} hasForm>
+      {content}
+    </FramedLayout>
+  ) : (
+    <Layout title={messages.title}>
+      <PageHead title={messages.title} caption={candidate.name} />
+      {content}
+      <div class="acts">
+        <ButtonLink href={props.ballotUrl}>{messages.toBallot}</ButtonLink>
+      </div>
+    </Layout>
+  );
+};
+
+const requestsUrl = (pageContext: PageContext, { nominationId }: Candidate): string =>
+  `${pagePathname(pageContext)}/nominations/${nominationId}/requests`;
+
+type FoldProps = { readonly candidate: Candidate; readonly count: RequestCount | undefined };
+
+/** The form is in a frame, so that sending a request neither posts nor loses the ballot's answers. */
+export const RequestsFold = ({ candidate, count }: FoldProps) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = requestMessages[language];
+  const url = requestsUrl(pageContext, candidate);
+  return (
+    <Fold title={messages.title} result={count && messages.count(count.asked, count.open)}>
+      <div
+        class="viewer fitted"
+        data-src={`${url}?framed`}
+        data-title={`${messages.title}: ${candidate.name}`}
+      >
+        <p>
+          <a href={url} target="_blank">
+            {viewerMessages[language].newPage}
+            <span class="hidden">
+              {" "}
+              – {messages.title}: {candidate.name}
+            </span>
+          </a>
+        </p>
+      </div>
+    </Fold>
+  );
+};
+
+/** Leads a member who no longer sees the ballot to each nominee's requests. */
+export const RequestLinks = ({ session }: { readonly session: Session }) => {
+  const pageContext = usePageContext();
+  if (session.body !== "council" || session.state !== "open") return null;
+  return (
+    <Fold title={requestMessages[pageContext.language].title}>
+      <LinkList
+        items={remainingCandidates(session, session.round).map((candidate) => ({
+          href: requestsUrl(pageContext, candidate),
+          title: candidate.name,
+        }))}
+      />
+    </Fold>
+  );
+};

@@ -1,0 +1,35 @@
+import { linkTokenPlaceholder } from "../../../../schemas/messaging/mail.ts";
+import type { Id } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import type { CouncilRequest } from "../../../nominations/questions/council-requests.rules.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { listNoticeRecipients } from "../../session/notice-recipients.rules.ts";
+import { buildBallotLink } from "../ballot-link.ts";
+import { requestAnsweredMail } from "./requests.mails.ts";
+
+/**
+ * Emails a unit's answer to every member, while they can still vote. Idempotent. A council can have
+ * more members than a transaction has items, so the emails are not saved with the answer.
+ */
+export async function tellCouncilOfAnswer(
+  { clock, mailer, publicUrl, sessions }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "sessions">,
+  nominationId: Id,
+  request: CouncilRequest,
+): Promise<void> {
+  const session = await sessions.find(request.sessionId);
+  const candidate = session?.candidates.find((one) => one.nominationId === nominationId);
+  if (!candidate || session?.state !== "open" || session.closesAt <= clock.now()) return;
+  const { members, successors } = listNoticeRecipients(session);
+  const url = publicUrl + routes.ballotRequests(linkTokenPlaceholder, nominationId);
+  const sessionUrl = publicUrl + routes.session(session.id);
+  await mailer.send(
+    ...members.map((to) => ({
+      ...requestAnsweredMail(session, candidate, request, { to, url }),
+      link: buildBallotLink(session, to),
+      keepsLinks: true as const,
+    })),
+    ...successors.map((to) =>
+      requestAnsweredMail(session, candidate, request, { to, url: sessionUrl }),
+    ),
+  );
+}

@@ -1,0 +1,248 @@
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
+import { showNomination as describeNomination } from "../../../../functions/api/show-nomination.ts";
+import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
+import { openFile } from "../../../../functions/nominations/documents/open-file.ts";
+import { NotFound } from "../../../../functions/platform/pure/errors.ts";
+import { answerQuestionsByLink } from "../../../../functions/tracking/questions/answer-by-link.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
+import { askByBallot } from "../../../../functions/votes/ballot/requests/ask-by-ballot.ts";
+import { loadLateRequests } from "../../../../functions/votes/ballot/requests/late-requests.ts";
+import { showCandidateDossier } from "../../../../functions/votes/ballot/show-candidate-dossier.ts";
+import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import {
+  aBallotRequest,
+  aSignedInRequest,
+  linkRequestBuilder,
+} from "../../../support/a-request.ts";
+import { anId } from "../../../support/a-session.ts";
+import { captureLog } from "../../../support/captured-log.ts";
+import { filesInMemory } from "../../../support/officer-fixture.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
+import { agreeTo, voteFixture } from "../vote-fixture.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { startDecision } from "../../../../functions/decisions/draft/start-decision.ts";
+import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
+import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
+
+const id = anId("n", 1);
+const sessionId = anId("s", 1);
+const text = "Xin gửi giấy chứng nhận OCOP <b>";
+const members = [1, 2, 3, 4, 5].map((number) => `council-${number}`);
+
+let deps: Awaited<ReturnType<typeof setUp>>;
+let writes: string[];
+
+async function setUp() {
+  writes = [];
+  const fixture = await voteFixture({}, (send) => (operation, input) => {
+    if (!/Get|Query/.test(operation)) writes.push(JSON.stringify(input));
+    return send(operation, input);
+  });
+  await fixture.nominate(1, "kon-tum", {
+    award: "MERIT_BCH",
+    ownerId: "htx-po-ko",
+    nominee: { kind: "collective", name: "HTX Pô Kô", organisationId: "htx-po-ko" },
+    route: [{ name: "council-vote", secondsToAnswer: 86_400 }],
+    holder: { role: "desk", organisationId: nationalAllianceId },
+  });
+  await fixture.open(1, {}, "council");
+  await fixture.steps.invite({ sessionId, round: 1, taskToken: "one" });
+  fixture.setNow("2022-10-11T03:47:00.000Z");
+  return Object.assign(fixture, { files: filesInMemory() });
+}
+beforeEach(async () => {
+  deps = await setUp();
+});
+afterEach(() => deps.close());
+
+const ask = async (member: string, request?: string) =>
+  parsePage(
+    await askByBallot(deps, {
+      ...aBallotRequest(deps.ballotToken(member), request === undefined ? undefined : { request }),
+      params: { id },
+    }),
+  );
+const answer = async (fields?: Record<string, string>, query = "") =>
+  parsePage(
+    await answerQuestionsByLink(deps, {
+      ...linkRequestBuilder("question")(deps.mailedTokens("question", "hoa")[0]!, fields),
+      query: new URLSearchParams(query),
+    }),
+  );
+const ballotOf = async (member: string) =>
+  parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken(member))));
+const withoutTokens = (html: string) => html.replaceAll(/[\w-]{43}/g, "");
+
+async function upload(name: string, isReadable = true) {
+  deps.setNow(addSeconds(deps.clock.now(), 1));
+  const key = (await answer()).hidden("key");
+  deps.files.uploads.set(`${key} ${name}`, { bytes: new Uint8Array(9), name });
+  const pdf = { type: "pdf", mediaType: "application/pdf", size: 9, pages: 2 } as const;
+  const inspector = () =>
+    Promise.resolve(
+      isReadable
+        ? ({ outcome: "accepted", ...pdf, sha256: deps.hasher(name) } as const)
+        : ({ outcome: "refused", reason: "damaged" } as const),
+    );
+  await checkFile({ ...deps, inspector }, { bucket: "uploads", key, versionId: name });
+}
+
+describe("the secrecy of a council member's request", () => {
+  it("names the asker in no row, log, email, page or API answer, and shows no time", async () => {
+    const log = captureLog();
+    const mailsBefore = deps.mails.length;
+    writes.length = 0;
+    expect((await ask("council-3", text)).status).toBe(303);
+    const desk = signedInAs("desk");
+    const page = parsePage(await showDossier(deps, aSignedInRequest(desk, { params: { id } })));
+    const api = await describeNomination(deps).serve({
+      params: { id },
+      viewer: () => Promise.resolve(desk),
+    });
+    const shown = [
+      page.html,
+      JSON.stringify(api),
+      (await answer()).html,
+      (await ask("council-1")).html,
+    ];
+    for (const one of shown) {
+      expect(one).toContain("giấy chứng nhận OCOP");
+      expect(one).not.toMatch(/(10|03):47|OCOP <b>\s*</);
+    }
+    const stored = JSON.stringify([writes, log, deps.mails.slice(mailsBefore)]);
+    expect(stored).toContain("giấy chứng nhận OCOP");
+    const token = deps.ballotToken("council-3");
+    for (const mark of ["council-3", "Ủy viên 3", token, deps.hasher(token)])
+      expect([stored, ...shown].join()).not.toContain(mark);
+  });
+
+  it("shows the same page and sends the same email, whoever asked or has voted", async () => {
+    await deps.cast("council-1", agreeTo(1));
+    expect((await ballotOf("council-1")).links.map(({ href }) => href).join()).toContain(
+      `${id}/requests`,
+    );
+    expect((await ask("council-1", text)).status).toBe(303);
+    const pages = await Promise.all(members.map((member) => ask(member)));
+    expect(new Set(pages.map(({ html }) => withoutTokens(html))).size).toBe(1);
+
+    const invitation = deps.ballotToken("council-2");
+    await answer({ to: "1", "answer-1": "Xin gửi kèm." });
+    await answer({ to: "1", "answer-1": "Xin gửi kèm." });
+    const mails = deps.mails.filter(({ kind }) => kind === "council-answered");
+    expect(mails.map(({ to }) => to.personId).toSorted()).toEqual(members);
+    const bodies = mails.map((mail) => withoutTokens(mail.text).replace(mail.to.name, ""));
+    expect(new Set(bodies).size).toBe(1);
+    expect((await deps.ballotRoute(aBallotRequest(invitation))).status).toBe(200);
+  });
+});
+
+describe("a council member's request", () => {
+  it("is a task of the unit, with one reminder until it is answered", async () => {
+    const tasks = async () =>
+      (await loadTasks(deps, signedInAs("hoa"))).rows.filter(({ kind }) => kind === "question");
+    await ask("council-2", text);
+    await ask("council-3", "Có bao nhiêu hộ thành viên?");
+    expect(await tasks()).toHaveLength(1);
+    const reminders = writes
+      .flatMap((write) => write.match(/MAIL#council-asked-[\w-]+/g) ?? [])
+      .filter((key) => key.includes("-202210151000-"));
+    expect([reminders.length, new Set(reminders).size]).toEqual([2, 1]);
+    const mail = deps.mails.find(({ kind }) => kind === "council-asked")!;
+    expect(mail.subject).toContain("hạn 16/10/2022: HTX Pô Kô");
+    await answer({ to: "1", "answer-1": "Có." });
+    expect(await refreshQueuedEmail(deps, mail)).toBeDefined();
+    await answer({ to: "2", "answer-2": "45 hộ." });
+    expect([await tasks(), await refreshQueuedEmail(deps, mail)]).toEqual([[], undefined]);
+  });
+
+  it("is answered with files that every member can open, and that stay out of the dossier", async () => {
+    const before = [await deps.nominations.listFiles(id), await deps.loadSession(1)];
+    await ask("council-2", text);
+    expect((await ballotOf("council-4")).text).toContain("1 đề nghị, 1 chưa trả lời");
+    await upload("nham.pdf");
+    const remove = /name="remove" value="([^"]+)"/.exec((await answer()).html)![1]!;
+    await answer({ to: "1", remove });
+    await upload("hong.pdf", false);
+    await upload("ocop.pdf");
+    expect(
+      (await answer(undefined, "to=1&sent=evidence&had=1&look=1&count=2")).alerts.join(),
+    ).toContain("hong.pdf");
+    expect((await ask("council-4")).text).not.toContain("ocop.pdf");
+    await answer({ to: "1", "answer-1": "Xin gửi kèm." });
+
+    expect((await ballotOf("council-4")).text).toContain("1 đề nghị, đã trả lời");
+    const page = await ask("council-4");
+    expect(page.text).toContain("ocop.pdf 2 trang, chưa qua thẩm định");
+    expect(page.text).not.toMatch(/nham.pdf|hong.pdf/);
+    const params = { id, file: page.links[0]!.href.split("/").at(-1)! };
+    const opened = [
+      await showCandidateDossier(deps, {
+        ...aBallotRequest(deps.ballotToken("council-4")),
+        params,
+      }),
+      await openFile(deps, aSignedInRequest(signedInAs("hoa"), { params })),
+    ];
+    for (const reply of opened) expect(parsePage(reply).location).toContain(params.file);
+    const events = await deps.nominations.listEvents(id);
+    expect(events.at(-1)?.facts["addendum"]).toContain(deps.hasher("ocop.pdf"));
+    expect([await deps.nominations.listFiles(id), await deps.loadSession(1)]).toEqual(before);
+  });
+
+  it("is refused, with its text kept, when empty, the sixth or after the closing", async () => {
+    expect((await ask("council-1", " ")).alerts.join()).toContain("Ghi điều đơn vị cần bổ sung");
+    for (const member of members) await ask(member, `Câu ${members.indexOf(member)}`);
+    expect((await ask("council-1", "Câu 0")).status).toBe(303);
+    const sixth = await ask("council-1", text);
+    expect([sixth.status, sixth.alerts.join()]).toEqual([
+      409,
+      expect.stringContaining("đã có 5 đề nghị"),
+    ]);
+    expect(sixth.labelled("Đơn vị cần bổ sung")?.textContent).toContain(text);
+    await answer({ to: "1", "answer-1": "Có." });
+    deps.setNow("2022-10-16T10:00:00.000Z");
+    const late = await ask("council-1", text);
+    expect([late.status, late.alerts.join()]).toEqual([409, expect.stringContaining(text)]);
+    expect(late.text).toContain("Phiên đã đóng");
+    expect(await deps.nominations.listRequestCounts(sessionId)).toMatchObject([
+      { asked: 5, open: 4 },
+    ]);
+  });
+
+  it("is not offered in a cluster", async () => {
+    const other = (await deps.nominate(2, "kon-tum")).id;
+    await deps.open(2);
+    await deps.steps.invite({ sessionId: anId("s", 2), round: 1, taskToken: "two" });
+    expect((await ballotOf("an-gia-lai")).html).not.toContain("/requests");
+    const request = aBallotRequest(deps.ballotToken("an-gia-lai"), { request: text });
+    await expect(askByBallot(deps, { ...request, params: { id: other } })).rejects.toThrow(
+      NotFound,
+    );
+  });
+
+  it("reaches the signer if it had no answer at the closing", async () => {
+    for (const request of ["Sớm", "Muộn", "Không bao giờ"]) await ask("council-2", request);
+    await answer({ to: "1", "answer-1": "Có." });
+    deps.setNow("2022-10-17T03:00:00.000Z");
+    const mailCount = deps.mails.length;
+    await answer({ to: "2", "answer-2": "Xin lỗi, gửi muộn." });
+    expect(deps.mails).toHaveLength(mailCount);
+    const session = await deps.loadSession(1);
+    expect(await loadLateRequests(deps, session, [id])).toMatchObject([
+      { open: 1, hasLateAnswer: true, requests: [{ text: "Muộn" }, { text: "Không bao giờ" }] },
+    ]);
+    expect(await loadLateRequests(deps, session, [anId("n", 2)])).toEqual([]);
+
+    const { nominee, province, seasonId, award } = (await deps.nominations.find(id))!;
+    const awardees = [{ nominationId: id, nominee, organisationName: nominee.name, province }];
+    const decisionId = anId("d", 1);
+    await startDecision(deps, { id: decisionId, seasonId, award, sessionId, awardees });
+    await requestSignature(deps, { decisionId, taskToken: "sign" });
+    const request = linkRequestBuilder("sign")(deps.mailedTokens("sign")[0]!);
+    expect(parsePage(await signDecision(deps, request)).statuses.join()).toMatch(
+      /1 đề nghị chưa trả lời; có trả lời sau khi đóng phiên.*Xin lỗi, gửi muộn/,
+    );
+  });
+});
