@@ -1,0 +1,96 @@
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { byId, type Chooser } from "../chooser.ts";
+import type { Browser } from "../world/browser.ts";
+import { currentRoles, seatHolders, unitsOf } from "../world/directory.ts";
+import { dakLak, national, year } from "../world/registry.ts";
+import type { World } from "../world/world.ts";
+import type { Control, Form } from "./page.ts";
+
+export type Filling = {
+  readonly world: World;
+  readonly browser: Browser;
+  readonly form: Form;
+  readonly chooser: Chooser;
+  /** The person gives the answer that the form expects, and changes nothing for its own sake. */
+  readonly isDutiful: boolean;
+};
+
+const syllables =
+  "An Bình Châu Dũng Giang Hải Khánh Lâm Minh Nga Phúc Quân Sơn Thảo Vinh Yến".split(" ");
+
+export const inventName = (chooser: Chooser, label = "name"): string =>
+  [1, 2, 3].map((part) => chooser.pick(`${label} ${part}`, syllables)).join(" ");
+
+export const inventAddress = (chooser: Chooser, label = "email"): string =>
+  `nguoi-${chooser.integer(label, 100_000, 999_999)}@moi.example`;
+
+/** The units of the person's province, in random order. */
+export function ownUnits({ world, browser, chooser }: Filling) {
+  const seat = currentRoles(world).find(({ personId }) => personId === browser.person?.id);
+  const own = seat && seat.organisationId !== national ? seat.organisationId : dakLak;
+  return chooser.order("units", unitsOf(world, own), byId);
+}
+
+const prose = "Đã xem xét kỹ hồ sơ (mẫu).";
+
+/** Lists answers for a text field, the likeliest first. A refusal makes the filler try the others. */
+export function listAnswers(control: Control, filling: Filling): string[] {
+  const { world, form, chooser, isDutiful } = filling;
+  const { name, type, notes } = control;
+  const day = (days: number) =>
+    type === "date" ? world.today(days) : formatShortDate(world.today(days));
+  const number = (min: number, max: number) => String(chooser.integer(name, min, max));
+  const isOn = (pattern: RegExp) => pattern.test(form.route);
+  const invented = inventName(chooser, name);
+  const mentionedDays = notes.match(/\d+\/\d+\/\d{4}/g) ?? [];
+  const mentionedNumbers = notes.match(/\d+/g) ?? [];
+  const dictionary: [RegExp, () => string[]][] = [
+    [
+      /email$/i,
+      () => {
+        const known = chooser.pick("known", seatHolders(world), byId)?.email ?? "";
+        const isKnown = isOn(/^\/sign-in/) || (!isDutiful && chooser.chance("reuse", 0.1));
+        return [...(isKnown ? [known] : []), inventAddress(chooser, name)];
+      },
+    ],
+    [/^(code|receipt)$/, () => [latestCode(world, name === "receipt")]],
+    [/^phone$/, () => [`024${number(10_000_000, 99_999_999)}`]],
+    [/^registrationNumber$/, () => [number(1_000_000_000, 9_999_999_999)]],
+    [/^date$/, () => (isOn(/^\/sessions/) ? [day(4), day(8), day(20)] : [day(0), day(-1)])],
+    [/(^from|From|^opens|Date)$/, () => [day(0), day(1), day(3), ...mentionedDays]],
+    [/(until|closes)$/i, () => [day(chooser.integer(name, 2, 40)), day(0), ...mentionedDays]],
+    [/time$/i, () => ["17:00", "09:00"]],
+    [/^year$/, () => [String(year), String(year + 1), String(year - 1)]],
+    [/^number$/, () => [number(1, 900), `${number(1, 900)}/QĐ-UBND`]],
+    [/^(score|percent)$/, () => [number(70, 95), "90"]],
+    [/^points-/, () => [number(8, 10), "5"]],
+    [/^present$/, () => [...mentionedNumbers, "4", "3"]],
+    [/^(flags|merits|published|quorum)$|Places$/, () => ["1", "2", ...mentionedNumbers]],
+    [/^(figure|reached)-|^(dong|collective|individual)$/, () => [number(5, 90), "1490000"]],
+    [/^(issuer|office|askedBy)$/, () => ["UBND tỉnh Mẫu"]],
+    [/^position$/, () => ["Giám đốc"]],
+    [/^(place|meetingPlace)$/, () => [`xã ${invented}`]],
+    [/^province$/, () => [invented]],
+    [/^added$/, () => ownUnits(filling).map((unit) => unit.name)],
+    [/^lines$/, () => [commendationLines(filling)]],
+    [/^unit$/, () => [`HTX ${invented}`]],
+    [/^name$/, () => (isOn(/organisations\/\{\w+\}$/) ? [`HTX ${invented}`] : [invented])],
+    [/(Name|^signer|^secretary)$|^to-/, () => [invented]],
+  ];
+  const known = dictionary.find(([pattern]) => pattern.test(name))?.[1]();
+  return known ?? [prose, number(1, 9), day(0), day(10), invented, ...mentionedNumbers];
+}
+
+const commendationLines = (filling: Filling) =>
+  ownUnits(filling)
+    .slice(0, 3)
+    .map(({ name }, index) =>
+      index === 2 ? `${inventName(filling.chooser)}; ${name}; Giám đốc` : `${name}; Làm tốt`,
+    )
+    .join("\n");
+
+function latestCode({ emails }: World, isReceipt: boolean): string {
+  const pattern = isReceipt ? /\b[A-Z2-9]{4}([ -][A-Z2-9]{4}){3}\b/ : /\b\d{4}-\d{4}\b(?!-)/;
+  const email = emails.findLast(({ text }) => pattern.test(text));
+  return pattern.exec(email?.text ?? "")?.[0] ?? "";
+}

@@ -1,0 +1,41 @@
+import { createSampleScan } from "../../../infra/scenarios/demo/steps/submission.ts";
+import { aPicture } from "../../support/a-picture.ts";
+import { type Filling, inventAddress, inventName, ownUnits } from "./answers.ts";
+
+const table = (rows: readonly string[]) =>
+  new File([rows.join("\n")], "bang.csv", { type: "text/csv" });
+
+/** Makes a file that the form is likely to accept. Undefined where typing does as well. */
+export async function makeFile(filling: Filling): Promise<File | undefined> {
+  const { form, chooser } = filling;
+  const name = (label: string) => inventName(chooser, label);
+  if (form.controls.some((control) => control.name === "lines")) return undefined;
+  if (form.route.endsWith("/scale")) {
+    const maxima = chooser.pick("scale", ["50 50", "40 30 30", "70 20 10", "25 25 25 25"])!;
+    return table([
+      "Tiêu chí;Đơn vị tính;Chỉ tiêu;Nguồn số liệu;Điểm tối đa",
+      ...maxima.split(" ").map((most, index) => `Tiêu chí ${index + 1};%;10;Báo cáo năm;${most}`),
+    ]);
+  }
+  if (form.route.startsWith("/nominations/lists"))
+    return table([
+      "Họ và tên;Chức vụ, đơn vị công tác;Tóm tắt thành tích",
+      ...["1", "2", "3"].map((label) => `${name(label)};Thành viên;Hoàn thành tốt nhiệm vụ`),
+    ]);
+  if (form.route.startsWith("/registry/sheet")) {
+    const [unit] = ownUnits(filling);
+    const bloc = `Khối ${chooser.integer("bloc", 1, 2)}`;
+    return table([
+      "Tên hợp tác xã;Tỉnh;Cán bộ lập hồ sơ;Email;Khối",
+      `HTX ${name("unit")};${unit?.province};${name("officer")};${inventAddress(chooser)};${bloc}`,
+      `${unit?.name};${unit?.province};;;${bloc}`,
+    ]);
+  }
+  const number = chooser.integer("file", 1, 9999);
+  if (form.isUpload && !filling.isDutiful && chooser.chance("photo", 0.4)) {
+    const photo = aPicture(600, 800, (x, y) => [(x + number) % 256, y % 256, 200, 255]);
+    return new File([Buffer.from(photo)], `anh-${number}.png`, { type: "image/png" });
+  }
+  const { bytes, fileName, mediaType } = await createSampleScan(`Văn bản ${number}`);
+  return new File([Buffer.from(bytes)], fileName, { type: mediaType });
+}

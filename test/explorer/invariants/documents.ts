@@ -1,0 +1,53 @@
+import { createHash } from "node:crypto";
+import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
+import type { Browser } from "../world/browser.ts";
+import { findPerson } from "../world/directory.ts";
+import { national } from "../world/registry.ts";
+import type { World } from "../world/world.ts";
+
+/** Runs `npm run verify`'s check of a nomination, session or decision, or of `seats` or `decisions`. */
+export async function verifyRecord(world: World, asked: string) {
+  const proof = VerifyRecordOutput.parse(await world.host.invoke("VerifyRecord", { asked }));
+  if (proof.outcome === "fits") return;
+  const checks = proof.outcome === "differs" ? proof.checks : [];
+  const differences = checks.flatMap((check) => check.differences).join("; ") || proof.outcome;
+  world.fail("records verify", asked.split("-")[0]!, `${asked}: ${differences}`);
+}
+
+/** Returns a function that downloads every issued document, and compares it with its first download. */
+export function watchDocuments(world: World) {
+  const { records } = world;
+  const first = new Map<string, string>();
+  const compare = (kind: string, name: string, content: string | Uint8Array | undefined) => {
+    const hash =
+      content === undefined ? "nothing" : createHash("sha256").update(content).digest("hex");
+    if ((first.get(name) ?? hash) !== hash)
+      world.fail(
+        "issued documents stay",
+        kind,
+        `${name} was ${first.get(name)}, and is now ${hash}`,
+      );
+    if (content !== undefined) first.set(name, hash);
+  };
+
+  return async () => {
+    const visitor = world.browsers.anonymous();
+    for (const { state, number, date } of records.all("decision")) {
+      const path = `/verify/${number}/${date?.slice(0, 4)}/decision.pdf`;
+      if (state === "published") compare("decision", path, await visitor.download(path));
+    }
+    for (const { id, state, drawn, issue, entries, number, date } of records.all("submission")) {
+      const files = [drawn, ...(issue?.signed ?? [])].map(({ sha256 }) => sha256);
+      const facts = [files, entries.map(({ name }) => name), number, date];
+      if (state === "issued" || first.has(id)) compare("submission", id, JSON.stringify(facts));
+    }
+    const person = findPerson(world, `desk@${national}`);
+    const desk: Browser | undefined = person && (await world.browsers.signIn(person));
+    for (const { id, state, meetingCorrections = [] } of records.all("session")) {
+      const path = `/sessions/${id}/minutes.pdf`;
+      // The organiser may correct the facts of the meeting, and the minutes then say so.
+      const name = `${path} after ${meetingCorrections.length} corrections`;
+      if (desk && state === "announced") compare("minutes", name, await desk.download(path));
+    }
+  };
+}

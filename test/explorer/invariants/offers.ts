@@ -1,0 +1,74 @@
+import { type Form, type Page, readLinks, summarise } from "../forms/page.ts";
+import { type openHome, pressButton, sendsEmail, type Task } from "../moves/home.ts";
+import type { Browser } from "../world/browser.ts";
+import { describePerson } from "../world/directory.ts";
+import { isDownload, isLeftOut } from "../world/routes.ts";
+import type { World } from "../world/world.ts";
+
+const maxLinksPerPage = 8;
+
+const nameOf = (world: World, { person }: Browser) =>
+  person ? describePerson(world, person) : "a visitor";
+
+/** Each task of a home page opens for its person, and so does what that page offers next. */
+export async function checkHome(
+  world: World,
+  browser: Browser,
+  { page: home, tasks }: Awaited<ReturnType<typeof openHome>>,
+) {
+  const name = nameOf(world, browser);
+  if (home.status !== 200) world.fail("tasks open", "home", `/ answers ${home.status} to ${name}`);
+  for (const task of tasks) {
+    if (!task.button) world.fail("tasks open", task.kind, `“${task.title}” has no button`);
+    // Only five emails an hour may be asked for, so these buttons are checked when the task is done.
+    if (!task.button || sendsEmail(task)) continue;
+    const page = await pressButton(browser, task.button);
+    checkTaskPage(world, browser, task, page);
+    await checkOfferedLinks(world, browser, page);
+  }
+  await checkOfferedLinks(world, browser, home);
+}
+
+/** `page` is where the task's button led. */
+export function checkTaskPage(world: World, browser: Browser, { kind, title }: Task, page: Page) {
+  const isGone = page.route === "/" && page.path.includes("gone");
+  if (page.status < 400 && !isGone) return;
+  world.fail(
+    "tasks open",
+    kind,
+    `“${title}” of ${nameOf(world, browser)} leads to ${page.path}: ${page.status} “${summarise(page)}”`,
+  );
+}
+
+/** A button on a page, or any link on the home page, does not refuse the person who is shown it. */
+export async function checkOfferedLinks(world: World, browser: Browser, page: Page) {
+  const offered = readLinks(page).filter(
+    ({ emphasis, route, path }) =>
+      (emphasis !== "plain" || page.route === "/" || isAction(route)) &&
+      !isLeftOut(route) &&
+      !isDownload(path),
+  );
+  const distinct = new Map(offered.map((link) => [link.route, link]));
+  for (const { path, route, text } of [...distinct.values()].slice(0, maxLinksPerPage)) {
+    const next = await browser.open(path);
+    if (next.status < 400) continue;
+    world.fail(
+      "offered actions work",
+      `${page.route} → GET ${route} ${next.status}`,
+      `${page.path} offers “${text}” to ${nameOf(world, browser)}, and ${path} answers ${next.status} “${summarise(next)}”`,
+    );
+  }
+}
+
+/** A page below a record's own, such as `/sessions/{id}/extend`, acts on that record. */
+const isAction = (route: string) => /\}\/[a-z-]+$/.test(route);
+
+/** A form that was just served may refuse its input, but not its sender or its subject. */
+export function checkOfferedForm(world: World, browser: Browser, form: Form, answer: Page) {
+  if (![403, 404, 405, 410].includes(answer.status)) return;
+  world.fail(
+    "offered actions work",
+    `POST ${form.route} ${answer.status}`,
+    `A new form of ${nameOf(world, browser)} to ${form.url.pathname} is answered ${answer.status} “${summarise(answer)}”`,
+  );
+}

@@ -1,0 +1,87 @@
+import { currentRoles } from "../world/directory.ts";
+import type { Change } from "../world/records.ts";
+import type { World } from "../world/world.ts";
+
+type Confirmation = { what: string; authors: (string | undefined)[]; by: string | undefined };
+
+function readConfirmation({ kind, before, after }: Change): Confirmation | undefined {
+  if (kind === "earlierAward" && after.state === "confirmed" && before?.state !== "confirmed")
+    return {
+      what: `the earlier award ${after.id}`,
+      authors: [after.entered.by.id, after.sent?.by.id],
+      by: after.answered?.by.id,
+    };
+  if (kind === "meeting" && after.confirmed && !before?.confirmed)
+    return {
+      what: `the meeting record ${after.id}`,
+      authors: [...after.authorIds, after.sent?.personId],
+      by: after.confirmed.personId,
+    };
+  if (kind === "proposal" && after.answer?.given === "agreed" && !before?.answer)
+    return {
+      what: `the proposal ${after.id}`,
+      authors: [after.by.personId],
+      by: after.answer.by.personId,
+    };
+  if (kind === "opinion" && after.compared && !before?.compared)
+    return {
+      what: `the written opinion of ${after.personId}`,
+      authors: [after.entered.by],
+      by: after.compared.by,
+    };
+  return undefined;
+}
+
+/**
+ * Nobody confirms what they or their stand-in entered. The explorer notes for itself who named a
+ * stand-in, instead of reading what the product stored about it.
+ */
+export function watchConfirmations(world: World) {
+  const pairs = new Set<string>();
+  const pairOf = (...ids: (string | undefined)[]) => ids.map(String).sort().join(" ");
+
+  return (changes: readonly Change[], actorId: string | undefined) => {
+    const agreed = changes.flatMap(({ kind, before, after }) =>
+      kind === "proposal" && after.answer?.given === "agreed" && !before?.answer ? after : [],
+    );
+    for (const change of changes) {
+      const { kind, before, after } = change;
+      if (kind === "role" && after.isStandIn && !before) {
+        const namerId = agreed[0]?.by.personId ?? actorId;
+        const holdsSeat = currentRoles(world).some(
+          ({ personId, role, organisationId }) =>
+            personId === namerId && role === after.role && organisationId === after.organisationId,
+        );
+        if (holdsSeat) pairs.add(pairOf(namerId, after.personId));
+      }
+      if (kind === "person" && before && before.email !== after.email && agreed.length === 0)
+        checkVoterChange(world, after.id);
+      const { what, authors, by } = readConfirmation(change) ?? {};
+      const author = authors?.find((id) => id === by || pairs.has(pairOf(id, by)));
+      if (author !== undefined)
+        world.fail(
+          "a second person confirms",
+          kind,
+          `${by} confirmed ${what}, entered by ${author}`,
+        );
+    }
+  };
+}
+
+/** Whoever can change a voter's address alone can cast their ballot. */
+function checkVoterChange(world: World, personId: string) {
+  const holds = (organisationId: string) =>
+    currentRoles(world).some(
+      (role) => role.personId === personId && role.organisationId === organisationId,
+    );
+  const session = world.records
+    .all("session")
+    .find(
+      ({ state, electorate }) =>
+        state === "open" &&
+        electorate.some((voter) => voter.personId === personId && holds(voter.organisationId)),
+    );
+  if (!session) return;
+  const detail = `One person changed the address of ${personId}, who votes in ${session.id}`;
+  world.fail("a second person confirms", "voter's address", detail);
+}

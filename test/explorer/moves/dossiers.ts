@@ -1,0 +1,80 @@
+import { closeBrowsers } from "../../../infra/scenarios/demo/browser.ts";
+import { requiredSampleDocuments } from "../../../infra/scenarios/demo/sample-documents.ts";
+import {
+  draftNomination,
+  submitNomination,
+  uploadFiles,
+} from "../../../infra/scenarios/demo/steps/nominate.ts";
+import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { describePerson, findPerson } from "../world/directory.ts";
+import type { Play } from "./play.ts";
+import type { Move } from "./step.ts";
+import { walk } from "./walk.ts";
+
+/** A driver throws a plain error when the product refuses it, which a disturbance may rightly cause. */
+async function drive<Result>(play: Play, action: () => Promise<Result>) {
+  try {
+    return await action();
+  } catch (error) {
+    if (!(error instanceof Error) || error.name !== "Error") throw error;
+    play.world.tell(`it is refused: ${error.message.replaceAll(/\s+/g, " ").slice(0, 300)}`);
+    return undefined;
+  } finally {
+    await play.settle();
+  }
+}
+
+export async function nominate(play: Play, move: Extract<Move, { move: "nominate" }>) {
+  const { world } = play;
+  const { unit, season, person, isDraft = false } = move;
+  const award = move.award as AwardCode;
+  const officer = findPerson(world, `officer@${unit}`);
+  if (!officer) return;
+  world.tell(
+    `As ${describePerson(world, officer)}, draft ${award} in ${season} for ${person ?? "the unit"}`,
+  );
+  closeBrowsers();
+  const id = await drive(play, () =>
+    draftNomination(world.host.url, {
+      name: `${unit} ${play.chooser.seed}`,
+      officer: officer.email,
+      season,
+      award,
+      ...(person !== undefined && { person: { name: person, position: "Giám đốc" } }),
+      achievements: "- Hoàn thành xuất sắc nhiệm vụ (dữ liệu mẫu).",
+      merit: "Hoàn thành xuất sắc nhiệm vụ",
+      earlierAwards: "",
+      files: [],
+    }),
+  );
+  if (id !== undefined) await completeDossier(play, id, !isDraft);
+}
+
+/** Scores a draft or a returned dossier, uploads what it lacks and, if asked to, submits it. */
+export async function completeDossier(play: Play, id: string, isSubmitted: boolean) {
+  const { world } = play;
+  const nomination = world.records.find("nomination", id);
+  const officer = findPerson(world, `officer@${nomination?.ownerId}`);
+  const browser = officer && (await world.browsers.signIn(officer));
+  if (!nomination || !browser || !["draft", "returned"].includes(nomination.state)) return;
+  const { award, state, returnReasons, visit } = nomination;
+  world.tell(`as ${officer.email}, complete ${isSubmitted ? "and submit " : ""}/nominations/${id}`);
+  const fillIn = async (part: string, fields = {}) => {
+    const page = await browser.open(`/nominations/${id}/${part}`);
+    const goal = `/nominations/{id}/${part}`;
+    await walk(play, browser, page, { goal, fields, isDutiful: true, sending: "once" });
+  };
+  if (returnReasons.some(({ slot }) => slot === undefined))
+    await fillIn("details", { achievements: [`- Đã bổ sung lần ${visit} (dữ liệu mẫu).`] });
+  if (award.startsWith("FLAG")) await fillIn("scores");
+  const files = requiredSampleDocuments(award).map((file) =>
+    returnReasons.some(({ slot }) => slot === file.slot)
+      ? { ...file, fileName: `${visit} ${file.fileName}` }
+      : file,
+  );
+  closeBrowsers();
+  await drive(play, () => uploadFiles(world.host.url, id, officer.email, files));
+  if (!isSubmitted) return;
+  const which = state === "returned" ? "again" : "first";
+  await drive(play, () => submitNomination(world.host.url, id, officer.email, which));
+}

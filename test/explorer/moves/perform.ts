@@ -1,0 +1,115 @@
+import { checkHome, checkTaskPage } from "../invariants/offers.ts";
+import { summarise } from "../forms/page.ts";
+import { describePerson, findByAddress, findPerson, seatHolders } from "../world/directory.ts";
+import { needsLink } from "../world/routes.ts";
+import { completeDossier, nominate } from "./dossiers.ts";
+import { openHome, pressButton, sendsEmail } from "./home.ts";
+import type { Play } from "./play.ts";
+import type { Intent, Move } from "./step.ts";
+import { walk } from "./walk.ts";
+
+type MoveOf<Name> = Extract<Move, { move: Name }>;
+
+const hourMs = 3_600_000;
+
+export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>): Promise<void> {
+  switch (move.move) {
+    case "task":
+      return doTask(play, move);
+    case "visit":
+      return visit(play, move);
+    case "email":
+      return followEmail(play, move);
+    case "nominate":
+      return nominate(play, move);
+    case "submit":
+      return completeDossier(play, move.nomination, true);
+    case "send-tab":
+      return play.world.tabs.get(move.tab)?.();
+    case "wait":
+      return wait(play, move.hours);
+    case "roll-call":
+      return callRoll(play);
+  }
+}
+
+async function doTask(play: Play, { who, kind, ...intent }: MoveOf<"task">) {
+  const { world, chooser } = play;
+  const person = findPerson(world, who);
+  const browser = person && (await world.browsers.signIn(person));
+  if (!browser) return;
+  const home = await openHome(world, browser);
+  const ofKind = home.tasks.filter((one) => one.kind === kind);
+  const task = chooser.pick("task", ofKind, ({ title }) => title);
+  if (!task?.button) return;
+  world.tell(`As ${describePerson(world, person)}, open the task “${task.title}”`);
+
+  const known = world.emails.length;
+  const page = await pressButton(browser, task.button);
+  checkTaskPage(world, browser, task, page);
+  await play.settle();
+  // The list of decisions to sign has a button for each, which sends its link.
+  const isLinkList = page.route === "/sign";
+  if (isLinkList) await walk(play, browser, page, { goal: "/sign", sending: "once" });
+  if (isLinkList || sendsEmail(task)) {
+    const [link] = world.emails.slice(known).flatMap(({ links }) => links);
+    if (link)
+      await followEmail(play, { ...intent, move: "email", to: person.email, link: link.route });
+    return;
+  }
+  const id = /^\/nominations\/(n-\w+)/.exec(page.path)?.[1];
+  const isOwnDossier = ["draft", "revision"].includes(kind) && id !== undefined;
+  if (isOwnDossier && (intent.isDutiful === true || chooser.chance("complete", 0.4)))
+    await completeDossier(play, id, true);
+  else await walk(play, browser, page, intent);
+}
+
+async function visit(play: Play, { who, path, ...intent }: MoveOf<"visit">) {
+  const { world } = play;
+  const person = findPerson(world, who);
+  const browser = person ? await world.browsers.signIn(person) : world.browsers.anonymous();
+  if (!browser || (who !== undefined && !person)) return;
+  const page = await browser.open(path);
+  const name = person ? describePerson(world, person) : "a visitor";
+  world.tell(`As ${name}, open ${path} → ${page.status} “${summarise(page)}”`);
+  await walk(play, browser, page, intent);
+}
+
+async function followEmail(play: Play, move: MoveOf<"email"> & Intent) {
+  const { world } = play;
+  const email = world.emails.findLast(
+    ({ to, subject, links }) =>
+      to === (move.to ?? to) &&
+      subject === (move.subject ?? subject) &&
+      links.some(({ route }) => route === move.link),
+  );
+  const link = email?.links.find(({ route }) => route === move.link);
+  if (!email || !link) return;
+  const person = needsLink(link.route) ? undefined : findByAddress(world, email.to);
+  const browser = (person && (await world.browsers.signIn(person))) ?? world.browsers.anonymous();
+  const page = await browser.open(link.path);
+  world.tell(`As ${email.to}, open ${link.path} in the email “${email.subject}” → ${page.status}`);
+  await walk(play, browser, page, move);
+}
+
+/** Reads the new emails every hour, because their links may rightly expire before the wait ends. */
+async function wait({ world, settle }: Play, hours: number) {
+  const { clock } = world.host;
+  world.tell(`Let ${hours} hours pass`);
+  const endMs = clock.now() + hours * hourMs;
+  const firstMs = Math.ceil(clock.now() / hourMs) * hourMs + 60_000;
+  const errors: unknown[] = [];
+  for (let dueMs = firstMs; dueMs < endMs; dueMs += hourMs)
+    clock.at(dueMs, () => settle().catch((error: unknown) => errors.push(error)));
+  await clock.advance(endMs - clock.now());
+  if (errors.length > 0) throw errors[0];
+}
+
+async function callRoll({ world }: Play) {
+  world.tell("Everybody opens their home page and its tasks");
+  for (const person of seatHolders(world)) {
+    const browser = await world.browsers.signIn(person);
+    if (browser) await checkHome(world, browser, await openHome(world, browser));
+    else world.fail("tasks open", "sign-in", `${describePerson(world, person)} cannot sign in`);
+  }
+}

@@ -1,0 +1,51 @@
+import * as z from "zod";
+
+/** A person's id, or a seat such as `reviewer@lien-minh-htx-gia-lai`. */
+const Who = z.string();
+
+const Intent = z.object({
+  /** The route of the form to send. Without it, any form will do. */
+  goal: z.string().optional(),
+  /** Values to enter. The goal's form must have the first of these fields. */
+  fields: z.record(z.string(), z.array(z.string())).optional(),
+  isDutiful: z.boolean().optional(),
+  /** `once` stops after the goal. `later` leaves the form unsent in a tab, and `again-later` sends it first. */
+  sending: z.enum(["once", "twice", "later", "again-later"]).optional(),
+});
+export type Intent = z.infer<typeof Intent>;
+
+const Move = z.discriminatedUnion("move", [
+  Intent.extend({ move: z.literal("task"), who: Who, kind: z.string() }),
+  Intent.extend({ move: z.literal("visit"), who: Who.optional(), path: z.string() }),
+  Intent.extend({
+    move: z.literal("email"),
+    to: z.string().optional(),
+    subject: z.string().optional(),
+    /** The route of the link to open in the newest email that fits. */
+    link: z.string(),
+  }),
+  z.object({
+    move: z.literal("nominate"),
+    unit: z.string(),
+    season: z.string(),
+    award: z.string(),
+    person: z.string().optional(),
+    isDraft: z.boolean().optional(),
+  }),
+  z.object({ move: z.literal("submit"), nomination: z.string() }),
+  z.object({ move: z.literal("send-tab"), tab: z.string() }),
+  z.object({ move: z.literal("wait"), hours: z.number().positive().max(2400) }),
+  z.object({ move: z.literal("roll-call") }),
+  z.object({ move: z.literal("finish") }),
+]);
+export type Move = z.infer<typeof Move>;
+
+/**
+ * A move is recorded by its meaning, and its seed makes every choice within it. A step whose task,
+ * email or page is gone does nothing, so any step can be removed from a recording.
+ */
+export const Step = z.intersection(Move, z.object({ seed: z.string() }));
+export type Step = z.infer<typeof Step>;
+
+export const Recording = z.object({ seed: z.int(), indexLagMs: z.int(), steps: z.array(Step) });
+export type Recording = z.infer<typeof Recording>;

@@ -1,0 +1,174 @@
+import { subChooser } from "../chooser.ts";
+import { type Fields, fillForm, isRefused } from "../forms/fill.ts";
+import {
+  type Form,
+  type Link,
+  listWrongFields,
+  type Page,
+  readForms,
+  readLinks,
+  summarise,
+} from "../forms/page.ts";
+import { checkOfferedForm, checkOfferedLinks } from "../invariants/offers.ts";
+import type { Browser } from "../world/browser.ts";
+import { isDownload, isLeftOut, needsLink, withoutTokens } from "../world/routes.ts";
+import type { Play } from "./play.ts";
+import type { Intent } from "./step.ts";
+
+const maxPages = 10;
+const maxAttempts = 5;
+const weights = { primary: 12, secondary: 3, danger: 1, plain: 0.5 };
+
+/** A dutiful person goes to these pages only if a task leads straight there. */
+const disturbing =
+  /^\/(receipts|nominees|verify)|(freeze|withdraw|cancel|end|scale|stand-in|amend.*|questions|deputy)$|mergers/;
+
+const isForm = (option: Form | Link): option is Form => "controls" in option;
+const keyOf = (option: Form | Link) => (isForm(option) ? option.key : withoutTokens(option.path));
+const sectionOf = (route: string) => route.split("/")[1];
+const takesUrl = ({ controls }: Form) =>
+  controls.some(({ name, type }) => type === "url" || (type !== "hidden" && /url$/i.test(name)));
+
+/** Works from a page as a person would: follows its buttons, fills in forms and corrects them. */
+export async function walk(play: Play, browser: Browser, start: Page, intent: Intent) {
+  const { world, chooser } = play;
+  const used = new Set([withoutTokens(start.path)]);
+  let page = start;
+  let { goal } = intent;
+  let hasSent = false;
+  for (let count = 0; count < maxPages && page.status < 400; count += 1) {
+    const links = readLinks(page).filter(({ route }) => !isLeftOut(route));
+    for (const { route, path } of links)
+      world.coverage.noteSighting(route, { who: browser.person?.id, path });
+    if (count === 0 || page.wasRedirected) await checkOfferedLinks(world, browser, page);
+    const forms = readForms(page, goal === undefined ? page.main : page.root).filter(
+      (form) => !isLeftOut(form.route) && !takesUrl(form),
+    );
+    const options = [...forms, ...links.filter(({ path }) => !isDownload(path))].filter(
+      (option) => !used.has(keyOf(option)),
+    );
+    const weigh =
+      goal === undefined
+        ? weighFreely(page, options, intent, hasSent)
+        : weighForGoal(options, goal, intent);
+    const option = chooser.pick(`page ${count}`, options, keyOf, weigh);
+    if (!option) return;
+    used.add(keyOf(option));
+    if (!isForm(option)) {
+      page = await browser.open(option.path);
+      world.tell(`follow “${option.text}” to ${page.path} (${page.status})`);
+      continue;
+    }
+    const next = await send(
+      { ...play, chooser: subChooser(chooser, count) },
+      browser,
+      option,
+      intent,
+    );
+    if (!next || (option.route === goal && intent.sending === "once")) return;
+    if (option.route === goal) goal = undefined;
+    const opensLink = needsLink(next.route) && !needsLink(page.route);
+
+    hasSent = !opensLink;
+    const staysOnSubject =
+      sectionOf(next.route) === sectionOf(page.route) &&
+      !/^\/(registry\/(?!sheet)|registry$|blocs|province|campaigns|desk)/.test(next.route);
+    const isUnfinished = opensLink || readForms(next).some(({ isUpload }) => isUpload);
+    if (next.wasRedirected && !isUnfinished && !staysOnSubject) return;
+    page = next;
+  }
+}
+
+function weighFreely(page: Page, options: (Form | Link)[], intent: Intent, hasSent: boolean) {
+  const plainLinks = options.filter((option) => !isForm(option) && option.emphasis === "plain");
+  const hasForm = options.some(isForm);
+  return (option: Form | Link): number => {
+    if (page.route === "/" || (hasSent && page.route === "/review/{link}")) return 0;
+    if (page.route.startsWith("/sign-in") && !hasSent) return 0;
+    if (intent.isDutiful && disturbing.test(option.route) && option.route !== page.route) return 0;
+    const power = intent.isDutiful ? 2 : 1;
+    if (!isForm(option)) {
+      if (hasSent) return option.emphasis === "primary" && !hasForm ? 1 : 0;
+      // A list leads on to its records.
+      if (!hasForm && option.route === `${page.route}/{id}`) return 1e4;
+      const leavesLink = needsLink(page.route) && !needsLink(option.route);
+      if (intent.isDutiful && leavesLink && option.emphasis === "plain") return 0;
+      const share = option.emphasis === "plain" ? plainLinks.length : 2;
+      return weights[option.emphasis] ** power / share;
+    }
+    // A form that needs a signed copy comes after its upload.
+    if (option.isUpload) return page.route.startsWith("/nominations") ? 3 : 1e6;
+    const weight = Math.max(0.5, ...option.buttons.map(({ emphasis }) => weights[emphasis]));
+    const isNextPart = weight === weights.primary || !page.wasRedirected;
+    return hasSent && !isNextPart && intent.isDutiful ? 0 : weight ** power;
+  };
+}
+
+/** Takes the goal's form if the page has it, and otherwise the link whose route is most like it. */
+function weighForGoal(options: (Form | Link)[], goal: string, { fields = {} }: Intent) {
+  const [first] = Object.keys(fields);
+  const isGoal = (option: Form | Link) =>
+    isForm(option) &&
+    option.route === goal &&
+    (first === undefined || option.controls.some(({ name }) => name === first));
+  if (options.some(isGoal)) return (option: Form | Link) => Number(isGoal(option));
+  return (option: Form | Link) => {
+    if (isForm(option)) return option.isUpload ? 0.01 : 0;
+    return option.route !== "/" && `${goal}/`.startsWith(`${option.route}/`)
+      ? 10 ** option.route.split("/").length
+      : 0;
+  };
+}
+
+/** There is nothing to correct if the error is about no field, or about one that the step insists on. */
+function canCorrect({ controls }: Form, wrong: readonly string[], fields: Fields): boolean {
+  const refused = controls.filter((control) => isRefused(control, wrong));
+  const isBallot = wrong.length > 0 && controls.some(({ name }) => name.startsWith("choice-"));
+  return isBallot || (refused.length > 0 && refused.every(({ name }) => !(name in fields)));
+}
+
+/** Sends a form until it is accepted. Returns undefined if it is refused for good, or left in a tab. */
+async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
+  const { world, chooser } = play;
+  const { fields = {}, isDutiful = false, sending } = intent;
+  let form: Form | undefined = first;
+  let wrong: string[] = [];
+  for (let number = 0; form && number < maxAttempts; number += 1) {
+    const { url, route, isUpload }: Form = form;
+    const filling = { world, browser, form, chooser, isDutiful };
+    const { body, description } = await fillForm(filling, { number, wrong, fields });
+    const post = async (verb: string) => {
+      const page = await browser.post(url, body);
+      world.tell(
+        `${verb} ${description} → ${page.status} ${page.url.pathname.replace(/-\w{64}$/, "…")} “${summarise(page)}”`,
+      );
+      if (["/language", "/sign-out", "/sign-in/code"].includes(route))
+        world.browsers.forgetSessions();
+      await play.settle();
+      return page;
+    };
+    const tab = String(chooser.seed).replace(/\/\d+$/, "");
+    const isWorthKeeping = !isUpload && !/^\/open$|\/ballot$/.test(route);
+    if (sending?.endsWith("later") && isWorthKeeping) {
+      world.tabs.set(tab, async () => {
+        await post(`in the old tab of ${browser.person?.email ?? "a visitor"}, press`);
+      });
+      world.tell(`keep a tab with the form ${description}`);
+      if (sending === "later") return undefined;
+    }
+    const page = await post("press");
+    wrong = listWrongFields(page);
+    if (page.status < 400 && wrong.length === 0) {
+      if (sending === "twice") await post("press again");
+      return page;
+    }
+    if (wrong.length === 0) checkOfferedForm(world, browser, form, page);
+    const names: string[] = form.controls.map(({ name }) => name);
+    const overlap = ({ controls }: Form) =>
+      controls.filter(({ name }) => names.includes(name)).length;
+    [form] = readForms(page)
+      .filter((again) => again.route === route && !isUpload && canCorrect(again, wrong, fields))
+      .sort((one, other) => overlap(other) - overlap(one));
+  }
+  return undefined;
+}

@@ -1,0 +1,103 @@
+import { byId, type Chooser } from "../chooser.ts";
+import { openHome } from "../moves/home.ts";
+import type { Intent, Move } from "../moves/step.ts";
+import { findPerson, seatHolders } from "../world/directory.ts";
+import { needsLink } from "../world/routes.ts";
+import type { World } from "../world/world.ts";
+import { planDisturbance } from "./disturbances.ts";
+import { planLeastReached } from "./least-reached.ts";
+import { planScene, sceneNames } from "./scenes.ts";
+import { listWaiting } from "./waiting.ts";
+
+const rollCallEvery = 50;
+const maxHomesTried = 6;
+const recentEmails = 25;
+
+/** Always on offer, so they would crowd out the work that waits. */
+export const standingKinds = new Set(["season", "pledge", "setup", "missedDraft", "missedSeason"]);
+
+type Planner = (world: World, chooser: Chooser) => Move[] | Promise<Move[]>;
+
+const chooseManner = (chooser: Chooser): Intent => ({
+  isDutiful: chooser.chance("dutiful", 0.55),
+  ...(chooser.chance("resent", 0.2) && {
+    sending: chooser.pick("sending", ["twice", "later", "again-later"] as const)!,
+  }),
+});
+
+const planTask: Planner = async (world, chooser) => {
+  const busy = new Set(
+    listWaiting(world).flatMap(({ holders }) => holders.map((who) => findPerson(world, who)?.id)),
+  );
+  const mailed = new Set(world.emails.slice(-recentEmails).map(({ to }) => to));
+  const keepers = new Set(
+    world.records
+      .all("role")
+      .filter(({ role }) => ["reviewer", "desk", "administrator"].includes(role))
+      .map(({ personId }) => personId),
+  );
+  const people = chooser.order(
+    "person",
+    seatHolders(world),
+    byId,
+    ({ id, email }) =>
+      1 + (busy.has(id) ? 5 : 0) + (mailed.has(email) ? 2 : 0) + (keepers.has(id) ? 5 : 0),
+  );
+  const takesStanding = chooser.chance("standing", 0.1);
+  for (const person of people.slice(0, maxHomesTried)) {
+    const browser = await world.browsers.signIn(person);
+    const tasks = browser ? (await openHome(world, browser)).tasks : [];
+    const kinds = tasks
+      .map(({ kind }) => kind)
+      .filter((kind) => takesStanding || !standingKinds.has(kind));
+    const kind = chooser.pick("kind", kinds);
+    if (kind !== undefined)
+      return [{ move: "task", who: person.id, kind, ...chooseManner(chooser) }];
+  }
+  return planScene(world, chooser, chooser.pick("scene", sceneNames)!);
+};
+
+const planEmail: Planner = ({ emails }, chooser) => {
+  const from = chooser.chance("old", 0.15) ? emails : emails.slice(-recentEmails);
+  const links = from.flatMap(({ to, subject, links: own }) =>
+    own.map(({ route }) => ({ to, subject, link: route })),
+  );
+  const chosen = chooser.pick("email", links, undefined, ({ link }) => (needsLink(link) ? 5 : 1));
+  return chosen ? [{ move: "email", ...chosen, ...chooseManner(chooser) }] : [];
+};
+
+const planTab: Planner = ({ tabs }, chooser) => {
+  const tab = chooser.pick("tab", [...tabs.keys()].slice(-4));
+  return tab === undefined ? [] : [{ move: "send-tab", tab }];
+};
+
+const planners: [name: string, share: number, plan: Planner][] = [
+  ["task", 40, planTask],
+  ["email", 12, planEmail],
+  ["route", 18, planLeastReached],
+  ["disturbance", 19, planDisturbance],
+  ["tab", 4, planTab],
+  ["scene", 4, (world, chooser) => planScene(world, chooser, chooser.pick("scene", sceneNames)!)],
+  [
+    "wait",
+    3,
+    (_, chooser) => [{ move: "wait", hours: chooser.pick("hours", [2, 24, 48, 96, 170])! }],
+  ],
+];
+
+/** The first episodes bring each kind of work to some later state. */
+export async function planEpisode(world: World, chooser: Chooser, number: number): Promise<Move[]> {
+  const scene = sceneNames[number / 3];
+  if (scene !== undefined) return planScene(world, chooser, scene);
+  if (number % rollCallEvery === rollCallEvery - 1) return [{ move: "roll-call" }];
+  for (const [, , plan] of chooser.order(
+    "entry",
+    planners,
+    ([name]) => name,
+    ([, share]) => share,
+  )) {
+    const moves = await plan(world, chooser);
+    if (moves.length > 0) return moves;
+  }
+  return [];
+}

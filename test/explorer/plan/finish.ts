@@ -1,0 +1,118 @@
+import { openHome } from "../moves/home.ts";
+import type { Move } from "../moves/step.ts";
+import { readLinks } from "../forms/page.ts";
+import { currentRoles, findPerson, seatHolders, successorOf } from "../world/directory.ts";
+import { needsLink } from "../world/routes.ts";
+import type { World } from "../world/world.ts";
+import { standingKinds } from "./episode.ts";
+import { administrator, desk, task, visit } from "./scenes.ts";
+import { listWaiting, type Waiting } from "./waiting.ts";
+
+/** Far fewer than the 200 working days after which an unanswered stage lapses. */
+const maxDays = 75;
+const maxRounds = 24;
+const maxTasksPerRound = 12;
+const recentEmails = 60;
+
+/** Drafts need not finish, and chasing others finishes nothing. */
+const skippedKinds = new Set([...standingKinds, "draft", "report", "facts", "refusedJoin"]);
+
+/** Stalls that nobody's ordinary task resolves. Mere lateness is no excuse. */
+const excusingStalls = new Set([
+  "no-cluster",
+  "vacant",
+  "recused",
+  "unreached",
+  "short",
+  "undecided",
+]);
+
+const listUnfinished = (world: World) => listWaiting(world).filter(({ kind }) => kind !== "draft");
+
+/** Yields what people do once the disturbances have stopped, and then reports what is still stuck. */
+export async function* planFinish(world: World): AsyncGenerator<Move> {
+  for (const { id, frozen, state } of world.records.all("nomination"))
+    if (frozen && state !== "closed") {
+      const who = findPerson(world, desk) ? desk : administrator;
+      yield visit(who, `/desk/nominations/${id}/freeze`, { goal: "/desk/nominations/{id}/freeze" });
+    }
+  const lastDay = world.today(maxDays);
+  const describe = () => JSON.stringify(listUnfinished(world).map(({ id, state }) => id + state));
+  let readCount = Math.max(0, world.emails.length - recentEmails);
+  let idleRounds = 0;
+  const ballots = new Set<string>();
+  for (let round = 0; round < maxRounds && world.today() < lastDay; round += 1) {
+    if (listUnfinished(world).length === 0) return;
+    const before = describe();
+    yield* doTasks(world, idleRounds, ballots);
+    // Some people have no account, and so no home page.
+    const accounts = new Set(seatHolders(world).map(({ email }) => email));
+    for (const { to, subject, links } of world.emails.slice(readCount)) {
+      const link = links.find(({ route }) => needsLink(route))?.route;
+      if (link !== undefined && !accounts.has(to))
+        yield { move: "email", to, subject, link, isDutiful: true };
+    }
+    readCount = world.emails.length;
+    idleRounds = describe() === before ? idleRounds + 1 : 0;
+    yield { move: "wait", hours: idleRounds === 0 ? 2 : 48 * Math.min(idleRounds, 4) };
+  }
+  for (const waiting of listUnfinished(world))
+    if (!(await isListedAsStalled(world, waiting)))
+      world.fail(
+        "everything finishes",
+        `${waiting.kind}: ${waiting.state}`,
+        `The ${waiting.kind} ${waiting.id} is still “${waiting.state}” on ${world.today()}, and is not listed as stalled`,
+      );
+}
+
+async function* doTasks(
+  world: World,
+  idleRounds: number,
+  ballots: Set<string>,
+): AsyncGenerator<Move> {
+  for (const person of seatHolders(world)) {
+    const done = new Set<string>();
+    while (done.size < maxTasksPerRound) {
+      const browser = await world.browsers.signIn(person);
+      const tasks = browser ? (await openHome(world, browser)).tasks : [];
+      const next = tasks.find(
+        ({ kind, title }) =>
+          !done.has(title) &&
+          !skippedKinds.has(kind) &&
+          (idleRounds > 0 || !["overdue", "turnout"].includes(kind)),
+      );
+      if (!next) break;
+      done.add(next.title);
+      if (next.kind !== "ballot") {
+        yield task(person.id, next.kind);
+        continue;
+      }
+      // The task stays after voting, and one row stands for all of a voter's sessions.
+      const seats = currentRoles(world).filter(({ personId }) => personId === person.id);
+      for (const { id, round, state, electorate } of world.records.all("session")) {
+        const ballot = `${person.id} ${id} ${round}`;
+        const mayBeVoter = electorate.some(
+          ({ personId, role, organisationId }) =>
+            personId === person.id ||
+            seats.some(
+              (seat) =>
+                seat.role === role && seat.organisationId === successorOf(world, organisationId),
+            ),
+        );
+        if (state !== "open" || !mayBeVoter || ballots.has(ballot)) continue;
+        ballots.add(ballot);
+        yield visit(person.id, `/sessions/${id}`, { goal: "/sessions/{id}/ballot" });
+      }
+    }
+  }
+}
+
+/** The stall is stored with a real obstacle, and the board shows it to the desk or an administrator. */
+async function isListedAsStalled(world: World, { id, kind }: Waiting): Promise<boolean> {
+  const stall = world.records.all("stall").find(({ nominationId }) => nominationId === id);
+  if (kind !== "nomination" || !stall || !excusingStalls.has(stall.kind)) return false;
+  const person = findPerson(world, desk) ?? findPerson(world, administrator);
+  const browser = person && (await world.browsers.signIn(person));
+  if (!browser) return false;
+  return readLinks(await browser.open("/desk")).some(({ path }) => path.includes(id));
+}

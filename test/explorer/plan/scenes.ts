@@ -1,0 +1,184 @@
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { byId, type Chooser, subChooser } from "../chooser.ts";
+import { inventName } from "../forms/answers.ts";
+import type { Intent, Move } from "../moves/step.ts";
+import { currentOrganisations, findPerson, groupOf, unitsOf } from "../world/directory.ts";
+import { national, year } from "../world/registry.ts";
+import type { World } from "../world/world.ts";
+
+/** The stages by which some work reaches its end. Playing only the first few leaves it waiting. */
+type Scene = (world: World, chooser: Chooser) => Move[][];
+
+export const desk = `desk@${national}`;
+export const administrator = `administrator@${national}`;
+
+export const task = (who: string, kind: string, intent: Intent = {}): Move => ({
+  move: "task",
+  who,
+  kind,
+  isDutiful: true,
+  ...intent,
+});
+
+export const visit = (who: string | undefined, path: string, intent: Intent = {}): Move => ({
+  move: "visit",
+  ...(who !== undefined && { who }),
+  path,
+  isDutiful: true,
+  ...intent,
+});
+
+function pickProvince(world: World, chooser: Chooser, award: AwardCode) {
+  const season = chooser.pick(
+    "season",
+    world.records
+      .all("season")
+      .filter(({ allianceId, awards }) => allianceId !== undefined && awards.includes(award)),
+    byId,
+  );
+  const allianceId = season?.allianceId ?? "";
+  const units = chooser.order("units", unitsOf(world, allianceId), byId);
+  return { season: season?.id ?? "", allianceId, units, reviewer: `reviewer@${allianceId}` };
+}
+
+function nominate(chooser: Chooser, unit: string, season: string, award: AwardCode): Move {
+  const kinds: readonly string[] = getAward(award).for;
+  const isPerson = chooser.pick(`kind ${unit}`, kinds) === "individual";
+  return {
+    move: "nominate",
+    unit,
+    season,
+    award,
+    ...(isPerson && { person: inventName(chooser, unit) }),
+    ...(chooser.chance(`draft ${unit}`, 0.12) && { isDraft: true }),
+  };
+}
+
+export const uploadScale = (who: string, groupId: string): Move =>
+  visit(who, `/registry/clusters/${year}/${groupId}/scale`, {
+    goal: "/registry/clusters/{year}/{cluster}/scale",
+    fields: { file: [] },
+  });
+
+const hasNomination = ({ records }: World, unitId: string, seasonId: string, award: string) =>
+  records
+    .all("nomination")
+    .some((one) => one.ownerId === unitId && one.seasonId === seasonId && one.award === award);
+
+const blocScene =
+  (by: "ballot" | "meeting"): Scene =>
+  (world, chooser) => {
+    const { season, units, reviewer } = pickProvince(world, chooser, "FLAG_PROVINCE");
+    const free = units.filter(({ id }) => !hasNomination(world, id, season, "FLAG_PROVINCE"));
+    const bloc = free.map(({ id }) => groupOf(world, id)).find(Boolean);
+    if (!bloc) return [];
+    const nominees = free.filter(({ id }) => bloc.members.includes(id));
+    const leader = `officer@${bloc.leader}`;
+    const query = `season=${season}&cluster=${bloc.id}`;
+    const decide =
+      by === "meeting"
+        ? [[visit(leader, `/meetings/new?${query}`)], [task(reviewer, "blocMeeting")]]
+        : [
+            [visit(leader, `/sessions/new?${query}&body=cluster`)],
+            bloc.members.map((id) => task(`officer@${id}`, "ballot")),
+          ];
+    return [
+      [
+        ...(chooser.chance("scale", 0.5) ? [uploadScale(reviewer, bloc.id)] : []),
+        ...nominees
+          .slice(0, chooser.integer("count", 2, 3))
+          .map(({ id }) => nominate(chooser, id, season, "FLAG_PROVINCE")),
+        task(reviewer, "review"),
+      ],
+      ...decide,
+      [task(reviewer, "dispatch")],
+    ];
+  };
+
+const proposalScene: Scene = (world, chooser) => {
+  const award = chooser.pick<AwardCode>("award", ["MERIT_PROVINCE", "MERIT_PM", "COMMENDATION"])!;
+  const { season, units, reviewer } = pickProvince(world, chooser, award);
+  return [
+    units.slice(0, 2).map(({ id }) => nominate(chooser, id, season, award)),
+    [task(reviewer, "review")],
+    [task(reviewer, "dispatch")],
+    [task(reviewer, "answer")],
+  ];
+};
+
+const commendationScene: Scene = (world, chooser) => {
+  const { season, reviewer } = pickProvince(world, chooser, "COMMENDATION");
+  const intent = { goal: "/submissions", sending: "once" } as const;
+  return [
+    [visit(reviewer, `/submissions?commend=${season}`, intent)],
+    [task(reviewer, "unsignedList")],
+  ];
+};
+
+const earlierAwardScene: Scene = (world, chooser) => {
+  const { units, reviewer } = pickProvince(world, chooser, "COMMENDATION");
+  const who = chooser.pick("who", [reviewer, `officer@${units[0]?.id}`]);
+  const goal = "/units/{unit}/earlier-awards";
+  return [[visit(who, `/units/${units[0]?.id}/earlier-awards`, { goal })]];
+};
+
+const alliances = (world: World) =>
+  currentOrganisations(world).filter(({ kind }) => kind === "provincial-alliance");
+
+const nationalScene =
+  (awards: readonly AwardCode[]): Scene =>
+  (world, chooser) => {
+    const award = chooser.pick("award", awards)!;
+    const seasons = world.records
+      .all("season")
+      .filter((one) => one.allianceId === undefined && one.awards.includes(award));
+    const season = chooser.pick("season", seasons, byId)?.id ?? "";
+    const provinces = chooser
+      .order("provinces", alliances(world), byId)
+      .slice(0, award === "FLAG_VCA" ? 4 : 2);
+    const units = provinces.flatMap(({ id }) => {
+      const staffed = unitsOf(world, id).filter((unit) => findPerson(world, `officer@${unit.id}`));
+      return chooser.pick("unit", staffed, byId)?.id ?? [];
+    });
+    if (award !== "FLAG_VCA" && chooser.chance("own staff", 0.3)) units.push(national);
+    const cluster = groupOf(world, provinces[0]?.id ?? "");
+    const leader = `cluster-voter@${cluster?.leader}`;
+    const council = world.records.all("role").filter(({ role }) => role.startsWith("council"));
+    const clusterStages: Move[][] = [
+      [task(leader, "clusterSession")],
+      [
+        ...alliances(world).map(({ id }) => task(`cluster-voter@${id}`, "ballot")),
+        { move: "wait", hours: 120 },
+      ],
+    ];
+    return [
+      [
+        ...(award === "FLAG_VCA" && cluster ? [uploadScale(leader, cluster.id)] : []),
+        ...units.map((unit) => nominate(chooser, unit, season, award)),
+      ],
+      provinces.map(({ id }) => task(`reviewer@${id}`, "review")),
+      ...(award === "FLAG_VCA" ? clusterStages : []),
+      [task(desk, "review"), task(desk, "councilSession")],
+      [...council.map(({ personId }) => task(personId, "ballot")), task(desk, "decision")],
+      [task(`chairman@${national}`, "sign")],
+    ];
+  };
+
+const scenes: Record<string, Scene> = {
+  blocBallot: blocScene("ballot"),
+  blocMeeting: blocScene("meeting"),
+  proposal: proposalScene,
+  commendation: commendationScene,
+  earlierAward: earlierAwardScene,
+  flag: nationalScene(["FLAG_VCA"]),
+  merit: nationalScene(["MERIT_BCH", "MERIT_CHAIR", "MEDAL_COOP", "FIGHTER_SECTOR", "TEAM_ADV"]),
+};
+export const sceneNames = Object.keys(scenes);
+
+/** Plays a scene up to a random stage, most often the second. */
+export function planScene(world: World, chooser: Chooser, name: string): Move[] {
+  const stages = scenes[name]!(world, subChooser(chooser, name));
+  const depths = stages.map((_, index) => index + 1);
+  const depth = chooser.pick("depth", depths, String, (one) => (one === 2 ? 2 : 1));
+  return stages.slice(0, depth).flat();
+}

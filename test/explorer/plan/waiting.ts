@@ -1,0 +1,89 @@
+import { allianceOf, successorOf } from "../world/directory.ts";
+import type { World } from "../world/world.ts";
+
+/** A record that has not reached its end, and what a disturbance can aim at. */
+export type Waiting = {
+  readonly id: string;
+  readonly kind:
+    | "draft"
+    | "nomination"
+    | "session"
+    | "meeting"
+    | "decision"
+    | "submission"
+    | "earlier award";
+  readonly state: string;
+  /** The units that it is about. */
+  readonly unitIds: readonly string[];
+  readonly nominationIds: readonly string[];
+  readonly seasonId?: string;
+  /** People and seats who must act on it. */
+  readonly holders: readonly string[];
+};
+
+/** Reads from the stored states alone what is unfinished, without the product's model of work. */
+export function listWaiting(world: World): Waiting[] {
+  const { records } = world;
+  const ownersOf = (ids: readonly string[]) =>
+    ids.flatMap((id) => records.find("nomination", id)?.ownerId ?? []);
+  const about = (nominationIds: readonly string[]) => ({
+    nominationIds,
+    unitIds: ownersOf(nominationIds),
+  });
+  const reviewerOf = (id = "") => `reviewer@${allianceOf(world, id)?.id}`;
+  return [
+    ...records.all("nomination").flatMap((nomination): Waiting[] => {
+      const { id, state, seasonId, holder, ownerId, route, current, frozen } = nomination;
+      if (state === "closed") return [];
+      const seat = holder ? `${holder.role}@${holder.organisationId}` : `officer@${ownerId}`;
+      const stage = state === "in-stage" ? `${route[current]?.name}` : state;
+      const kind = state === "draft" ? "draft" : "nomination";
+      const described = `${nomination.award} ${stage}${frozen ? ", frozen" : ""}`;
+      return [{ id, kind, state: described, seasonId, holders: [seat], ...about([id]) }];
+    }),
+    ...records.all("session").flatMap(({ id, state, seasonId, ...session }): Waiting[] => {
+      if (state === "announced" || state === "cancelled") return [];
+      const holders = session.electorate.map(({ personId }) => personId);
+      const nominees = about(session.candidates.map(({ nominationId }) => nominationId));
+      return [{ id, kind: "session", state, seasonId, holders, ...nominees }];
+    }),
+    ...records.all("meeting").flatMap(({ id, state, seasonId, entries }): Waiting[] => {
+      if (state !== "waiting" && state !== "confirming") return [];
+      const nominees = about(entries.map(({ nominationId }) => nominationId));
+      const holders = [reviewerOf(nominees.unitIds[0])];
+      return [{ id, kind: "meeting", state, seasonId, holders, ...nominees }];
+    }),
+    ...records.all("decision").flatMap(({ id, state, seasonId, awardees }): Waiting[] => {
+      if (state === "published" || state === "cancelled") return [];
+      const nominees = about(awardees.map(({ nominationId }) => nominationId));
+      const holders = ["chairman@lien-minh-htx-viet-nam"];
+      return [{ id, kind: "decision", state, seasonId, holders, ...nominees }];
+    }),
+    ...records.all("submission").flatMap((submission): Waiting[] => {
+      const { id, kind, state, seasonId, entries, answeredEntries = 0, allianceId } = submission;
+      // A drawn paper about dossiers is a draft: the dossiers are what waits.
+      const isUnsignedList = state === "drawn" && entries.every((entry) => !entry.nominationId);
+      const isUnanswered =
+        kind === "proposal" && state === "issued" && answeredEntries < entries.length;
+      if (!isUnsignedList && !isUnanswered && state !== "issuing") return [];
+      return [
+        {
+          id,
+          kind: "submission",
+          state: `${kind} ${state}`,
+          seasonId,
+          holders: [`reviewer@${successorOf(world, allianceId)}`],
+          nominationIds: entries.flatMap(({ nominationId }) => nominationId ?? []),
+          unitIds: entries.flatMap(({ nominee }) => nominee?.organisationId ?? []),
+        },
+      ];
+    }),
+    ...records.all("earlierAward").flatMap(({ id, state, organisationId }): Waiting[] => {
+      if (state !== "waiting") return [];
+      const holders = [reviewerOf(organisationId)];
+      return [
+        { id, kind: "earlier award", state, holders, nominationIds: [], unitIds: [organisationId] },
+      ];
+    }),
+  ];
+}

@@ -1,0 +1,148 @@
+import { unmarshall } from "@aws-sdk/util-dynamodb";
+import type { AttributeValue } from "@aws-sdk/client-dynamodb";
+import { createAwsCaller } from "../../../infra/local/aws-call.ts";
+import type { SendDynamodbRequest } from "../../../infra/local/emulators/dynamodb/authorizer.ts";
+import type { Host } from "../../../infra/local/host/host.ts";
+import { localConfig } from "../../../infra/local/host/local-config.ts";
+import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
+import type { Stall } from "../../../schemas/nominations/stage.ts";
+import type * as registry from "../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+
+export type Stored = {
+  cluster: registry.Cluster;
+  decision: Decision;
+  earlierAward: EarlierAward;
+  mail: MailRecord;
+  meeting: BlocMeeting;
+  nomination: Nomination;
+  opinion: WrittenOpinion;
+  organisation: registry.Organisation;
+  person: registry.Person;
+  proposal: SeatProposal;
+  role: registry.PersonRole;
+  scale: ScoringScale;
+  season: registry.Season;
+  session: Session;
+  /** A session's voters, nominees or results. */
+  part: { PK: string; of: string; round?: number; things: never[] };
+  stall: Stall;
+  submission: ProvinceSubmission;
+};
+export type Kind = keyof Stored;
+
+/** Matches the partition key, a space and the sort key. */
+const keyPatterns: Record<Kind, RegExp> = {
+  cluster: /^CLUSTER#\S+ YEAR#/,
+  decision: /^DECISION#\S+ DECISION$/,
+  earlierAward: /^ORG#\S+ AWARD-ENTRY#/,
+  mail: /^MAIL#\S+ MAIL$/,
+  meeting: /^BLOC-MEETING#\S+ MEETING$/,
+  nomination: /^NOMINATION#\S+ NOMINATION$/,
+  opinion: /^OPINIONS#/,
+  organisation: /^ORG#\S+ ORG$/,
+  part: /^SESSION#\S+ (CANDIDATES|ELECTORATE|RESULTS)#/,
+  person: /^PERSON#\S+ PERSON$/,
+  proposal: /^SEAT-PROPOSAL#\S+ SEAT-PROPOSAL$/,
+  role: /^SEAT#/,
+  scale: /^SCALES#/,
+  season: /^SEASON#\S+ SEASON$/,
+  session: /^SESSION#\S+ SESSION$/,
+  stall: /^NOMINATION#\S+ STALL$/,
+  submission: /^SUBMISSION#\S+ SUBMISSION$/,
+};
+const kinds = Object.keys(keyPatterns) as Kind[];
+
+export type Change = {
+  [K in Kind]: { kind: K; before: Stored[K] | undefined; after: Stored[K] };
+}[Kind];
+
+type Item = Record<string, AttributeValue>;
+type Write = { TableName?: string; Item?: Item; Key?: Item; TransactItems?: object[] };
+
+const TableName = localConfig.tables.work;
+const idOf = ({ PK, SK }: Item) => `${PK?.S} ${SK?.S}`;
+
+export type Records = ReturnType<typeof createRecords>;
+
+/** A copy of the stored records. It reads again only the items that the functions have written. */
+export function createRecords() {
+  const tables = new Map(kinds.map((kind) => [kind, new Map<string, unknown>()]));
+  const written = new Map<string, { kind: Kind; key: Item }>();
+  const noteWrite = (write: Write) => {
+    for (const part of write.TransactItems ?? []) Object.values(part).forEach(noteWrite);
+    const item = write.Item ?? write.Key;
+    if (!item || write.TableName !== TableName) return;
+    const kind = kinds.find((candidate) => keyPatterns[candidate].test(idOf(item)));
+    if (kind) written.set(idOf(item), { kind, key: { PK: item["PK"]!, SK: item["SK"]! } });
+  };
+  /** In key order, which does not depend on the order of concurrent writes. */
+  const all = <K extends Kind>(kind: K) =>
+    [...tables.get(kind)!]
+      .sort(([one], [other]) => (one < other ? -1 : 1))
+      .map(([, record]) => record as Stored[K]);
+
+  /** Its parts have lower sort keys, so they are read first. */
+  const joinParts = (session: Session): Session => {
+    const listOf = (name: string, round?: number) =>
+      all("part")
+        .filter((part) => part.PK.endsWith(session.id) && part.of === name && part.round === round)
+        .flatMap(({ things }) => things);
+    return {
+      ...session,
+      electorate: listOf("electorate"),
+      candidates: listOf("candidates"),
+      results: session.results.map((result) => ({
+        ...result,
+        candidates: listOf("results", result.round),
+      })),
+    };
+  };
+
+  return {
+    all,
+    find: <K extends Kind>(kind: K, id: string | undefined) =>
+      ([...tables.get(kind)!.values()] as Stored[K][]).find(
+        (record) => "id" in record && record.id === id,
+      ),
+    watch:
+      (send: SendDynamodbRequest): SendDynamodbRequest =>
+      async (operation, input) => {
+        const response = await send(operation, input);
+        if (!/Get|Query|Scan/.test(operation)) noteWrite(input as Write);
+        return response;
+      },
+    refresh: async ({ endpoints, access }: Host): Promise<Change[]> => {
+      const service = { url: endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" };
+      const call = createAwsCaller(service, access);
+      const pending = [...written].sort(([one], [other]) => (one < other ? -1 : 1));
+      written.clear();
+      const changes: Change[] = [];
+      while (pending.length > 0) {
+        const batch = pending.splice(0, 100);
+        const Keys = batch.map(([, { key }]) => key);
+        const { Responses } = (await call("BatchGetItem", {
+          RequestItems: { [TableName]: { Keys, ConsistentRead: true } },
+        })) as { Responses: Record<string, Item[]> };
+        const found = new Map(Responses[TableName]?.map((item) => [idOf(item), unmarshall(item)]));
+        for (const [id, { kind }] of batch) {
+          const table = tables.get(kind)!;
+          const [before, item] = [table.get(id), found.get(id)];
+          const after = item && kind === "session" ? joinParts(item as Session) : item;
+          if (after) table.set(id, after);
+          else table.delete(id);
+          if (after) changes.push({ kind, before, after } as Change);
+        }
+      }
+      return changes;
+    },
+  };
+}

@@ -1,0 +1,112 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Chooser } from "../chooser.ts";
+
+export const year = 2022;
+export const national = "lien-minh-htx-viet-nam";
+export const dakLak = "lien-minh-htx-dak-lak";
+export const giaLai = "lien-minh-htx-gia-lai";
+
+const from = "2021-01-01";
+const provinces = [
+  {
+    allianceId: dakLak,
+    name: "Đắk Lắk",
+    blocs: [
+      ["Cà Phê", "Ca Cao", "Mắc Ca", "Lúa Gạo", "Mật Ong", "Sầu Riêng"],
+      ["Thổ Cẩm", "Gốm Sứ", "Mây Tre", "Vận Tải"],
+    ],
+  },
+  { allianceId: giaLai, name: "Gia Lai", blocs: [["Hồ Tiêu", "Chanh Dây", "Mía Đường", "Cao Su"]] },
+];
+
+const toSlug = (name: string) =>
+  name
+    .toLowerCase()
+    .normalize("NFD")
+    .replaceAll("đ", "d")
+    .replaceAll(/\p{M}/gu, "")
+    .replaceAll(" ", "-");
+const unitId = (name: string) => `htx-${toSlug(name)}`;
+
+const readJson = (path: string) =>
+  JSON.parse(readFileSync(join(import.meta.dirname, "../../..", path), "utf8")) as object;
+
+/**
+ * The registry files of a run: one cluster of five provinces with the demo's people, of which two
+ * have blocs and a season of their own. The merger of 2025 is left out, so that a run can enter its own.
+ */
+export function buildRegistryFiles(chooser: Chooser): object[] {
+  const base = readJson("schemas/data/registry.json") as {
+    organisations: { id: string }[];
+    clusters: { year: number; members: string[] }[];
+    campaigns: object[];
+  };
+  const clusters = base.clusters.filter(
+    (cluster) => cluster.members.includes(dakLak) && [year, year + 1].includes(cluster.year),
+  );
+  const kept = new Set([national, ...clusters.flatMap(({ members }) => members)]);
+  const organisations = base.organisations
+    .filter(({ id }) => kept.has(id))
+    .map((organisation) => ({ ...organisation, until: undefined }));
+  return [
+    { organisations, clusters, campaigns: base.campaigns },
+    readJson("infra/scenarios/demo/data/registry.json"),
+    seatsOf([
+      ["officer", national, "Văn Phòng"],
+      ...(chooser.chance("second reviewer", 0.5) ? [["reviewer", dakLak, "Soát Lại"]] : []),
+      ...(chooser.chance("second administrator", 0.5)
+        ? [["administrator", national, "Quản Lý"]]
+        : []),
+    ]),
+    ...provinces.map(buildProvince),
+  ];
+}
+
+const seatsOf = (seats: readonly (readonly string[])[]) => ({
+  people: seats.map(([, , name = ""]) => ({
+    id: `p-${toSlug(name)}`,
+    name: `Lê Thị ${name}`,
+    email: `${toSlug(name)}@mau.example`,
+  })),
+  roles: seats.map(([role, organisationId, name = ""]) => ({
+    role,
+    organisationId,
+    personId: `p-${toSlug(name)}`,
+    from,
+  })),
+});
+
+const buildProvince = ({ allianceId, name: province, blocs }: (typeof provinces)[number]) => ({
+  organisations: blocs.flat().map((name) => ({
+    id: unitId(name),
+    kind: "cooperative",
+    name: `HTX ${name} Mẫu`,
+    province,
+    place: `tỉnh ${province}`,
+    from: "2013-07-01",
+  })),
+  ...seatsOf(blocs.flat().map((name) => ["officer", unitId(name), name])),
+  clusters: blocs.map((names, index) => ({
+    id: `${allianceId}-khoi-${index + 1}`,
+    allianceId,
+    name: `Khối ${index + 1}`,
+    year,
+    members: names.map(unitId),
+    leader: unitId(names[0]!),
+  })),
+  seasons: [
+    {
+      id: `${allianceId}-${year}`,
+      allianceId,
+      name: `Khen thưởng của tỉnh ${province} năm ${year}`,
+      kind: "annual",
+      year,
+      opens: `${year}-09-01`,
+      closes: `${year}-12-31`,
+      awards: ["COMMENDATION", "MERIT_PROVINCE", "FLAG_PROVINCE", "MERIT_PM"],
+      flagsPerCluster: 1,
+      meritsPerCluster: 1,
+    },
+  ],
+});

@@ -1,0 +1,111 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { startHost } from "../../../infra/local/host/host.ts";
+import { demoStartMs } from "../../../infra/scenarios/demo/start-demo.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { createChooser } from "../chooser.ts";
+import { createCoverage } from "../coverage.ts";
+import type { Link } from "../forms/page.ts";
+import { createBrowsers } from "./browser.ts";
+import { createRecords } from "./records.ts";
+import { buildRegistryFiles } from "./registry.ts";
+import { routeOf, withoutTokens } from "./routes.ts";
+import { seedIds } from "./seeded-ids.ts";
+
+export type Invariant =
+  | "no server error"
+  | "no failed workflow"
+  | "no logged error"
+  | "records verify"
+  | "issued documents stay"
+  | "emailed links work"
+  | "no email to a former address"
+  | "tasks open"
+  | "offered actions work"
+  | "places are kept"
+  | "scores fit their scale"
+  | "a second person confirms"
+  | "everything finishes";
+
+/** `key` names the fault without ids, so that a shorter run can be seen to fail in the same way. */
+export type Failure = { invariant: Invariant; key: string; detail: string };
+
+export type Email = {
+  readonly to: string;
+  readonly subject: string;
+  readonly text: string;
+  readonly at: string;
+  readonly links: readonly Pick<Link, "path" | "route">[];
+};
+
+export type Setting = { readonly seed: number; readonly indexLagMs: number };
+
+export type World = Awaited<ReturnType<typeof startWorld>>;
+
+/** Starts a host in a temporary folder, with the registry that the seed chooses. */
+export async function startWorld({ seed, indexLagMs }: Setting) {
+  await using cleanup = new AsyncDisposableStack();
+  const dataDir = mkdtempSync(join(tmpdir(), "suy-ton-explorer-"));
+  cleanup.defer(() => {
+    rmSync(dataDir, { recursive: true, force: true });
+  });
+  const ids = cleanup.use(seedIds());
+  const records = createRecords();
+  const host = await startHost({
+    dataDir,
+    port: 0,
+    clockStart: demoStartMs,
+    env: { INDEX_LAG_MS: String(indexLagMs) },
+    wrapDatabase: records.watch,
+  });
+  cleanup.defer(host.close);
+  for (const file of buildRegistryFiles(createChooser(seed))) {
+    await host.invoke("LoadRegistry", file);
+    await host.clock.advance(indexLagMs);
+  }
+  await records.refresh(host);
+
+  const coverage = createCoverage();
+  const failures: Failure[] = [];
+  const story: string[] = [];
+  const fail = (invariant: Invariant, key: string, detail: string) => {
+    failures.push({ invariant, key, detail: withoutTokens(detail) });
+  };
+  // At the gateway, so that the requests of the demo's drivers count too.
+  host.extend({
+    pages: {},
+    aroundRoute: async ({ method = "GET", url = "/" }, _body, invokeRoute) => {
+      const reply = await invokeRoute();
+      const route = `${method} ${routeOf(url, method)}`;
+      coverage.countAnswer(route, reply);
+      if (reply.status >= 500)
+        fail("no server error", route, `${method} ${url} answered ${reply.status}`);
+      return reply;
+    },
+  });
+
+  const resources = cleanup.move();
+  return {
+    host,
+    indexLagMs,
+    ids,
+    records,
+    coverage,
+    browsers: createBrowsers(host),
+    /** Oldest first. */
+    emails: [] as Email[],
+    /** Forms that were filled in and left open, by the seed of their step. */
+    tabs: new Map<string, () => Promise<void>>(),
+    failures,
+    fail,
+    story,
+    /** Adds a line to what a person would do to repeat the current step. */
+    tell: (line: string) => {
+      story.push(withoutTokens(line));
+    },
+    /** The date in Vietnam, now or some days from now. */
+    today: (days = 0) => toLocalDate(new Date(host.clock.now() + days * 86_400_000).toISOString()),
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
+  };
+}
