@@ -94,14 +94,10 @@ export const sesMailer = (
   };
 
   /**
-   * Tries to deliver a queued email. Returns false if it needs a retry. The `held` emails of a
+   * Tries to deliver a queued email. Returns false if it needs a retry. The held emails of a
    * digest stay queued until it is sent, since the next day's digest may replace it.
    */
-  const deliver = async (
-    mail: Mail,
-    at: string,
-    held: readonly MailRecord[] = [],
-  ): Promise<boolean> => {
+  const deliver = async (mail: Mail, at: string): Promise<boolean> => {
     if (mail.mayWait) return true;
     // The sweep sends it when it is due, if it is still needed.
     if (mail.notBefore !== undefined && mail.notBefore > clock.now()) return true;
@@ -112,6 +108,7 @@ export const sesMailer = (
       await recordOutcome(record, { state: "dropped" });
       return true;
     }
+    const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
     if (!(await sendViaSes(prepared.mail))) return false;
     const sentAt = clock.now();
     const joined = held.map(({ waiting: _waiting, ...fields }) => ({
@@ -154,7 +151,7 @@ export const sesMailer = (
         await table.write([
           { put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" },
         ]);
-        await deliver(mail, at, held);
+        await deliver(mail, at);
       } catch (error) {
         // A concurrent invocation already sent it.
         if (!(error instanceof StaleWrite)) throw error;
@@ -209,10 +206,7 @@ export const sesMailer = (
         const triedSince = at > liveSince ? at : liveSince;
         const isExpired =
           (mail.link?.expires ?? addSeconds(triedSince, retryWindowSeconds)) <= clock.now();
-        if (current && !isExpired) {
-          const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
-          return deliver(current, at, held);
-        }
+        if (current && !isExpired) return deliver(current, at);
         await recordOutcome(record, { state: current ? "bounced" : "dropped" });
         return true;
       };
