@@ -14,6 +14,7 @@ import { taskMessages } from "./home.messages.ts";
 import type { ResendOutcome } from "./resend-outcome.rules.ts";
 import type { SentRow } from "./sent.rules.ts";
 import { RouteDots } from "../../nominations/dossier/view/route-dots.page.tsx";
+import { listCoveredSeats } from "../../registry/seats/stand-in/stand-in.rules.ts";
 
 /** What the home page shows, whether the person is signed in or came by an emailed link. */
 export type HomeView = {
@@ -114,7 +115,7 @@ const FurtherLinks = ({ viewer, linkPath = "" }: Props) => {
     [isReviewer, `${linkPath}${routes.submissions()}`, messages.submissions],
     [isReviewer, routes.provinceSeasons(), messages.provinceSeasons],
     [findDeskSeat(viewer) !== undefined, routes.desk(), messages.board],
-    [viewer.seats.some(({ isStandIn }) => !isStandIn), routes.standIn(), messages.nameStandIn],
+    [listCoveredSeats(viewer.seats).length > 0, routes.standIn(), messages.nameStandIn],
   ];
   const shown = links.filter(([isShown]) => isShown);
   return shown.length === 0 ? null : (

@@ -14,6 +14,7 @@ import { usePageContext } from "../../../platform/components/use-page-context.ts
 import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
 import { ownPasskeysMessages } from "./passkeys.messages.ts";
+import { listCoveredSeats } from "../../seats/stand-in/stand-in.rules.ts";
 
 type Props = {
   readonly passkeys: readonly Passkey[];
@@ -30,7 +31,7 @@ type Props = {
  * lost.
  */
 export const PasskeysPage = (props: Props) => {
-  const { language } = usePageContext();
+  const { language, viewer } = usePageContext();
   const { passkeys, notice, refused } = props;
   const messages = ownPasskeysMessages[language];
   return (
@@ -51,9 +52,11 @@ export const PasskeysPage = (props: Props) => {
       </section>
       <AddForm {...props} />
       {passkeys.length > 0 && <LostForm {...props} />}
-      <p>
-        <a href={routes.standIn()}>{standInMessages[language].title}</a>
-      </p>
+      {listCoveredSeats(viewer?.seats ?? []).length > 0 && (
+        <p>
+          <a href={routes.standIn()}>{standInMessages[language].title}</a>
+        </p>
+      )}
     </Layout>
   );
 };
