@@ -4,6 +4,7 @@ import { NotFound } from "../platform/pure/errors.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { Clock } from "../ports/system.ts";
 import { buildLinkReplacedMail } from "./link-replaced.mails.ts";
+import { holdsSeat } from "./holds-seat.ts";
 
 /**
  * Why a previously valid emailed link no longer works. `own-matter` means that the recipient has a
@@ -52,15 +53,16 @@ const checkHolder = async (
   { purpose, role, organisationId, personId, email, deputyFor }: Link,
 ): Promise<DeadLinkReason | undefined> => {
   if (purpose === "report" || purpose === "office") return undefined;
-  const holderId = deputyFor ?? personId;
-  const [seats, recipient] = await Promise.all([
-    registry.listSeatsByPerson(holderId, toLocalDate(clock.now())),
+  const [isSeated, recipient] = await Promise.all([
+    holdsSeat(
+      { registry },
+      deputyFor ?? personId,
+      { role, organisationId },
+      toLocalDate(clock.now()),
+    ),
     registry.findPerson(personId),
   ]);
-  const holdsSeat = seats.some(
-    (seat) => seat.role === role && seat.organisationId === organisationId,
-  );
-  if (!holdsSeat) return "role-passed";
+  if (!isSeated) return "role-passed";
   // A deputy may have no account.
   if (!recipient) return deputyFor === undefined ? "role-passed" : undefined;
   return recipient.email.toLowerCase() === email.toLowerCase() ? undefined : "address-changed";

@@ -4,6 +4,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { loadReviewingSeats, loadPendingWork } from "../../nominations/stages/pending-work.ts";
 import { loadWorkOfLink } from "../../work/records/load-linked-work.ts";
 import type { WorkDeps } from "../../work/records/work-deps.ts";
+import { holdsSeat } from "../../auth/holds-seat.ts";
 
 /**
  * Rechecks a delayed email before sending. Returns it, or undefined if its request
@@ -18,10 +19,9 @@ export async function refreshQueuedEmail(deps: WorkDeps, mail: Mail): Promise<Ma
   }
   if (link.purpose === "report" || link.purpose === "office")
     return (await isLinkActionPending(deps, link)) ? mail : undefined;
-  const seat = { role: link.role, organisationId: link.organisationId };
-  const holders = await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()));
-  const holder = holders.find(({ person }) => person.id === (link.deputyFor ?? link.personId));
-  return holder && (await isLinkActionPending(deps, link)) ? mail : undefined;
+  const today = toLocalDate(deps.clock.now());
+  const isSeated = await holdsSeat(deps, link.deputyFor ?? link.personId, link, today);
+  return isSeated && (await isLinkActionPending(deps, link)) ? mail : undefined;
 }
 
 /** Returns whether the action that a link permits is still outstanding. */

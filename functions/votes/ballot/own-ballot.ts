@@ -7,6 +7,7 @@ import type { DepsFrom } from "../../platform/inject.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import { loadVisibleSession } from "../session/find-session.ts";
+import { hasOwnBallot } from "./own-ballot.rules.ts";
 
 export const ownBallotDependencies = [
   providers.ballotBoxes,
@@ -18,7 +19,7 @@ export const ownBallotDependencies = [
 
 /**
  * Loads a session with the viewer as its voter, whether or not they have voted. There is no voter
- * once the round has closed. Throws `Forbidden` for someone without a ballot.
+ * once the round has closed or their seat has ended. Throws `Forbidden` for someone without a ballot.
  */
 export async function loadOwnBallot(
   deps: DepsFrom<typeof ownBallotDependencies>,
@@ -33,5 +34,6 @@ export async function loadOwnBallot(
   const member = roundVoters(session, round).find(isViewer);
   if (!member || !roundVoters(withCurrentHolders(stored), round).some(isViewer))
     throw new Forbidden(`The viewer has no ballot in session ${id}`);
+  if (!hasOwnBallot(viewer, stored)) return { session };
   return { session, voter: { ...member, email: viewer.person.email } };
 }

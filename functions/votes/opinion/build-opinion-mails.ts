@@ -14,6 +14,7 @@ import { buildOpinionEnteredMail, buildCheckOpinionMail } from "./opinion.mails.
 import { getOpinionStatus } from "./opinion.rules.ts";
 import { findSecondPersons } from "../session/second-persons.ts";
 import { areIndependent } from "../../platform/pure/people/independence.ts";
+import { loadSeatedMembers } from "../session/seated-members.ts";
 
 export type OpinionMailDeps = Pick<
   Deps,
@@ -49,7 +50,8 @@ const buildMemberMail = async (
 ): Promise<Mail> => {
   const { id, round } = storedSession;
   const session = await loadRoundElectorate(deps, storedSession, round);
-  const isVoter = session.electorate.some(({ personId }) => personId === member.personId);
+  const own = session.electorate.filter(({ personId }) => personId === member.personId);
+  const isVoter = (await loadSeatedMembers(deps, session, own)).length > 0;
   const voted = await deps.ballotBoxes.hasVoted(id, round, member.personId);
   const { entered: first, compared: second, ready } = opinion;
   const entered = {

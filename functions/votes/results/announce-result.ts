@@ -30,6 +30,7 @@ import {
   buildSessionCancelledMail,
 } from "./results.mails.ts";
 import type { PublishedResult } from "./secrecy.rules.ts";
+import { loadSeatedMembers } from "../session/seated-members.ts";
 
 const dependencies = [
   providers.checkpoints,
@@ -69,9 +70,13 @@ export async function announceResult(
       ? session
       : await deps.sessions.save({ ...session, state: "announced" });
   const openerId = await notifyOpener(deps, announced);
+  const linkHolderIds = await loadLinkHolderIds(deps, announced);
   await mapInBatches(
     listVotersExcept(openerId, announced),
-    (voter) => deps.mailer.send(buildVoterResultMail(announced, voter, deps.publicUrl)),
+    (voter) =>
+      deps.mailer.send(
+        buildVoterResultMail(announced, voter, deps.publicUrl, linkHolderIds.has(voter.personId)),
+      ),
     5,
   );
   await notifyDeferredNominations(deps, announced);
@@ -94,7 +99,10 @@ const notifyCancellation = async (
     ...roundVoters(session, round),
     ...roundVoters(withCurrentHolders(session), round),
   ];
-  const recipients = [...voters, ...(await loadOpenerAndOverseers(deps, session))];
+  const recipients = [
+    ...(await loadSeatedMembers(deps, session, voters)),
+    ...(await loadOpenerAndOverseers(deps, session)),
+  ];
   const seen = new Set<string>();
   const uniqueRecipients = recipients.filter(
     ({ personId }) => !seen.has(personId) && seen.add(personId),
@@ -220,6 +228,22 @@ const notifyOpener = async (
   const to = { personId: opener.id, name: opener.name, email: opener.email };
   await mailer.send(buildOpenerResultMail(session, to, publicUrl));
   return opener.id;
+};
+
+/** Loads the ids of the voters and deputies whose ballot links still work. */
+const loadLinkHolderIds = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  session: Session,
+): Promise<ReadonlySet<string>> => {
+  // A successor to a seat that had already voted got no link.
+  const counted = session.results.flatMap(
+    (result) => withCountedElectorate(session, result).electorate,
+  );
+  const memberIds = (await loadSeatedMembers(deps, session, counted)).map((one) => one.personId);
+  const deputies = session.results
+    .flatMap(({ mandates = [] }) => mandates)
+    .filter(({ memberId }) => memberIds.includes(memberId));
+  return new Set([...memberIds, ...deputies.map(({ deputyId }) => deputyId)]);
 };
 
 /**

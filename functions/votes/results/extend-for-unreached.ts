@@ -6,7 +6,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { changeClosingTime } from "../session/update-session.ts";
 import { loadPendingBallots } from "../turnout/pending-ballots.ts";
 import { loadMandates } from "../seats/seats.ts";
-import { listUnreachedVoters } from "../turnout/unreached.rules.ts";
+import { loadUnreachedVoters } from "../turnout/load-unreached.ts";
 
 /**
  * Extends an expired round, a limited number of times, if a voter's invitation was not delivered in
@@ -15,7 +15,7 @@ import { listUnreachedVoters } from "../turnout/unreached.rules.ts";
 export async function extendForUnreachedVoters(
   deps: Pick<
     Deps,
-    "ballotBoxes" | "clock" | "mailRecords" | "nominations" | "seating" | "sessions"
+    "ballotBoxes" | "clock" | "mailRecords" | "nominations" | "registry" | "seating" | "sessions"
   >,
   session: Session,
 ): Promise<void> {
@@ -32,7 +32,8 @@ export async function extendForUnreachedVoters(
     return;
   }
   const records = await deps.mailRecords.listBySubject(id);
-  const unreached = listUnreachedVoters(session, records, await loadMandates(deps, session, round));
+  const mandates = await loadMandates(deps, session, round);
+  const unreached = await loadUnreachedVoters(deps, session, records, mandates);
   if (unreached.length === 0 || (await loadPendingBallots(deps, session)).canCloseEarly) return;
   const to = closeOfBusiness(
     toLocalDate(dueAfterWorkingDays(at, sessionRules.autoExtensionWorkingDays)),

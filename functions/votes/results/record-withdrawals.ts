@@ -1,6 +1,4 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
@@ -9,6 +7,7 @@ import { loadExcludedNominees, loadExclusions } from "../session/session-nominat
 import { updateSession } from "../session/update-session.ts";
 import { buildWithdrawalMail } from "./withdrawal.mails.ts";
 import { isResultPending, withMeetingWithdrawals, withWithdrawals } from "./withdrawal.rules.ts";
+import { loadSeatedMembers } from "../session/seated-members.ts";
 
 export type WithdrawalDeps = Pick<
   Deps,
@@ -59,18 +58,9 @@ export async function removeFromVote(
   }
 }
 
-async function notifyMembers(
-  { mailer, registry }: WithdrawalDeps,
-  session: Session,
-): Promise<void> {
+async function notifyMembers(deps: WithdrawalDeps, session: Session): Promise<void> {
   const { state, round, withdrawn = [] } = session;
   if (state !== "open" || withdrawn.at(-1)?.round !== round) return;
-  const members = roundVoters(withCurrentHolders(session), round);
-  const people = await registry.findPeople(members.map(({ personId }) => personId));
-  await mailer.send(
-    ...members.map((member) => {
-      const email = people.find(({ id }) => id === member.personId)?.email ?? member.email;
-      return buildWithdrawalMail(session, { ...member, email });
-    }),
-  );
+  const members = await loadSeatedMembers(deps, session);
+  await deps.mailer.send(...members.map((member) => buildWithdrawalMail(session, member)));
 }

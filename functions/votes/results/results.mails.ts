@@ -69,6 +69,7 @@ export const buildVoterResultMail = (
   session: Session,
   to: SessionMailRecipient,
   publicUrl: string,
+  hasLiveLink: boolean,
 ): Mail => {
   const linksExpireAt = addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
   const url = `${publicUrl}${routes.receipts()}?session=${session.id}`;
@@ -84,7 +85,9 @@ export const buildVoterResultMail = (
       buildResultList(session),
       paragraph(messages.check),
       { kind: "button", label: messages.checkButton, url },
-      paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi"))),
+      ...(hasLiveLink
+        ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))]
+        : []),
     ],
   );
   return { ...mail, mayWait: true };

@@ -25,6 +25,7 @@ const dependencies = [
   providers.nominations,
   providers.operation,
   providers.random,
+  providers.registry,
   providers.seating,
   providers.sessions,
 ];

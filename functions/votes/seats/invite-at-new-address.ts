@@ -5,6 +5,7 @@ import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
 import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { toMailId } from "../session/session.mails.ts";
+import { loadSeatedMembers } from "../session/seated-members.ts";
 
 /**
  * Resends a member's invitations to all open sessions after their email address changes. They are
@@ -12,7 +13,13 @@ import { toMailId } from "../session/session.mails.ts";
  * key.
  */
 export async function inviteAtNewAddress(
-  { mailer, publicUrl, sessions }: Pick<Deps, "mailer" | "publicUrl" | "sessions">,
+  {
+    clock,
+    mailer,
+    publicUrl,
+    registry,
+    sessions,
+  }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry" | "sessions">,
   personId: string,
   occasion: string,
 ): Promise<void> {
@@ -21,9 +28,8 @@ export async function inviteAtNewAddress(
     const storedSession = await sessions.find(id);
     if (storedSession?.state !== "open") return;
     const session = withCurrentHolders(storedSession);
-    const voter = roundVoters(session, session.round).find(
-      (candidate) => candidate.personId === personId,
-    );
+    const own = roundVoters(session, session.round).filter((one) => one.personId === personId);
+    const [voter] = await loadSeatedMembers({ clock, registry }, session, own);
     if (!voter) return;
     await mailer.send({
       ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl)),

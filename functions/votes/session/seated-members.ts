@@ -1,26 +1,23 @@
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
+import { holdsSeat } from "../../auth/holds-seat.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { listNoticeRecipients } from "./notice-recipients.rules.ts";
 
 /**
- * Loads the members who get a ballot link with a reminder or an extension notice. A member whose
- * seat ended without a successor stays in the electorate, but that link would not work.
+ * Keeps the voters whose ballot links work, or will at the opening; by default, of those who hold
+ * the current round's seats. A member whose seat ended without a successor stays in the electorate.
  */
 export async function loadSeatedMembers(
-  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  deps: Pick<Deps, "clock" | "registry">,
   session: Session,
+  voters: readonly Voter[] = roundVoters(withCurrentHolders(session), session.round),
 ): Promise<Voter[]> {
-  const today = toLocalDate(clock.now());
-  const seated = await Promise.all(
-    listNoticeRecipients(session).members.map(async (member) => {
-      const seats = await registry.listCurrentAndFutureSeats(member.personId, today);
-      const isSeated = seats.some(
-        ({ role, organisationId }) =>
-          role === member.role && organisationId === member.organisationId,
-      );
-      return isSeated ? [member] : [];
-    }),
+  const now = deps.clock.now();
+  const day = toLocalDate(session.opensAt > now ? session.opensAt : now);
+  const isSeated = await Promise.all(
+    voters.map((voter) => holdsSeat(deps, voter.personId, voter, day)),
   );
-  return seated.flat();
+  return voters.filter((_voter, index) => isSeated[index]);
 }

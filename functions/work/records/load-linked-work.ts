@@ -1,6 +1,4 @@
 import type { Link } from "../../../schemas/auth/link.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
@@ -11,6 +9,7 @@ import type { WorkDeps } from "./work-deps.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import { type KnownRecords, loadDossiers } from "./load-dossiers.ts";
 import { loadProposalFacts } from "./load-proposal.ts";
+import { hasOwnBallot } from "../../votes/ballot/own-ballot.rules.ts";
 
 /** Each question and each session without a listed link costs a query of its own. */
 const maxRows = { questions: 3, sessions: 3 };
@@ -111,9 +110,5 @@ async function loadOwnOpenVotes(
   const found = await Promise.all(ofOwnBody.flat().slice(0, maxRows.sessions).map(sessions.find));
   return found
     .filter((session) => session !== undefined)
-    .filter((session) =>
-      roundVoters(withCurrentHolders(session), session.round).some(
-        ({ personId }) => personId === viewer.person.id,
-      ),
-    );
+    .filter((session) => hasOwnBallot(viewer, session));
 }

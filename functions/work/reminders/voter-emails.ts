@@ -13,6 +13,7 @@ import {
 import { loadSeatedMembers } from "../../votes/session/seated-members.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
+import { listNoticeRecipients } from "../../votes/session/notice-recipients.rules.ts";
 
 /** Reminds every voter, unless the organiser's own reminders have used up the round's. */
 export async function remindVoters(
@@ -37,7 +38,11 @@ const buildReminders = async (
   occasion: string,
 ): Promise<Mail[]> => {
   const { id, round } = session;
-  const members = await loadSeatedMembers({ clock, registry }, session);
+  const members = await loadSeatedMembers(
+    { clock, registry },
+    session,
+    listNoticeRecipients(session).members,
+  );
   const [ballotLinks, records] = await Promise.all([
     links.listUnrevoked(id, "ballot"),
     mailRecords.listBySubject(id),

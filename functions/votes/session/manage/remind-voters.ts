@@ -20,7 +20,6 @@ import { withCurrentHolders } from "../../../../schemas/rules/votes/current-vote
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { loadMandates } from "../../seats/seats.ts";
 import { listBallotRecipients, toMailId } from "../session.mails.ts";
-import { listUnreachedVoters } from "../../turnout/unreached.rules.ts";
 import {
   buildBallotReminderMail,
   buildSuccessorReminderMails,
@@ -33,6 +32,8 @@ import {
   SessionActionRefusedPage,
 } from "./session-actions.page.tsx";
 import { sessionActionMessages } from "./session-actions.messages.ts";
+import { listNoticeRecipients } from "../notice-recipients.rules.ts";
+import { loadUnreachedVoters } from "../../turnout/load-unreached.ts";
 
 const dependencies = [
   providers.clock,
@@ -107,7 +108,7 @@ const planReminder = async (
   ]);
   const isOpen = sessionDisplayState(session, deps.clock.now()) !== "called";
   if (isOpen && sentCount < maxReminders) return { sentCount, sends: "reminders" };
-  const hasUnreached = listUnreachedVoters(session, records, mandates).length > 0;
+  const hasUnreached = (await loadUnreachedVoters(deps, session, records, mandates)).length > 0;
   return { sentCount, sends: hasUnreached ? "invitations" : "nothing" };
 };
 
@@ -147,9 +148,9 @@ export async function remindVoters(
   }
   const unreached = await resendInvitations(deps, session, number);
   if (reminder.invitationsOnly) return "invited";
-  const toRemind = (await loadSeatedMembers(deps, session)).filter(
-    ({ personId }) => !unreached.has(personId),
-  );
+  const toRemind = (
+    await loadSeatedMembers(deps, session, listNoticeRecipients(session).members)
+  ).filter(({ personId }) => !unreached.has(personId));
   await mapInBatches(toRemind, (voter) => remindVoter(deps, session, voter, number), 5);
   const others = buildSuccessorReminderMails(session, number, deps.publicUrl);
   await deps.mailer.send(...others.filter(({ to }) => !unreached.has(to.personId)));
@@ -161,7 +162,7 @@ export async function remindVoters(
  * even to those who have voted, so that its delivery does not reveal who has not.
  */
 const resendInvitations = async (
-  deps: Pick<Deps, "mailer" | "mailRecords" | "publicUrl" | "registry" | "seating">,
+  deps: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl" | "registry" | "seating">,
   storedSession: Session,
   number: number,
 ): Promise<ReadonlySet<string>> => {
@@ -169,7 +170,7 @@ const resendInvitations = async (
   const mandates = await loadMandates(deps, storedSession, round);
   const records = await deps.mailRecords.listBySubject(id);
   const earlier = records.filter((item) => !item.id.startsWith(resendMailIdPrefix(id, number)));
-  const unreached = listUnreachedVoters(storedSession, earlier, mandates);
+  const unreached = await loadUnreachedVoters(deps, storedSession, earlier, mandates);
   const session = withCurrentHolders(storedSession);
   for (const { personId } of unreached) {
     const mandate = mandates.find(({ deputyId }) => deputyId === personId);

@@ -67,7 +67,6 @@ export async function inviteVoters(
   }
   const opened = await loadRoundElectorate(deps, storedSession, round);
   const deputies = await carryOverDeputies(deps, opened);
-  const voters = roundVoters(opened, round);
   // Notify deferred nominations now if places are limited, since none may be left after the
   // result. For other awards, the announcement is early enough.
   if (opened.flagPlaces !== undefined) await notifyDeferredNominations(deps, opened);
@@ -78,6 +77,7 @@ export async function inviteVoters(
   } else {
     const deputyOf = ({ personId }: Voter) =>
       deputies.find(({ memberId }) => memberId === personId);
+    const voters = await loadSeatedMembers(deps, opened, roundVoters(opened, round));
     await mapInBatches(voters, (voter) => inviteVoter(deps, opened, voter, deputyOf(voter)), 5);
   }
   if (extension?.round === round && extension.unreached) {
@@ -155,8 +155,8 @@ const notifyExtension = async (
   deputies: readonly Mandate[],
   extension: RoundExtension & { readonly number: number },
 ): Promise<void> => {
-  const members = await loadSeatedMembers({ clock, registry }, session);
-  const { successors } = listNoticeRecipients(session);
+  const { members: listed, successors } = listNoticeRecipients(session);
+  const members = await loadSeatedMembers({ clock, registry }, session, listed);
   const ballot = { ballot: ballotUrlTemplate(publicUrl) };
   const sessionPage = { session: `${publicUrl}${routes.session(session.id)}` };
   const mails = [

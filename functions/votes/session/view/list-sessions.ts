@@ -48,7 +48,10 @@ export async function listSessions(
     }),
   );
   const ownLinks = selectCurrentLinks(links, viewer.seats).filter(
-    ({ purpose, deputyFor }) => purpose === "ballot" && deputyFor === undefined,
+    ({ purpose, deputyFor, role, organisationId }) =>
+      purpose === "ballot" &&
+      deputyFor === undefined &&
+      findViewerSeat(viewer, [role], organisationId) !== undefined,
   );
   const ownVotes = items
     .flatMap(({ sessions }) => sessions)

@@ -1,5 +1,3 @@
-import { withCurrentHolders } from "../../../../schemas/rules/votes/current-voters.rules.ts";
-import { roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
@@ -8,6 +6,7 @@ import { usePageContext } from "../../../platform/components/use-page-context.ts
 import { ownBallotMessages } from "./own-ballot.messages.ts";
 import { Button } from "../../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../../platform/components/forms/field.tsx";
+import { hasOwnBallot } from "../../ballot/own-ballot.rules.ts";
 
 type Props = {
   readonly session: Session;
@@ -17,10 +16,8 @@ type Props = {
 /** Offers a member of an open session a new ballot link, whether or not they have voted. */
 export const OwnBallot = ({ session, isSent }: Props) => {
   const { viewer } = usePageContext();
-  const person = viewer?.person;
-  const voters = roundVoters(withCurrentHolders(session), session.round);
-  if (!person || !voters.some(({ personId }) => personId === person.id)) return null;
-  const sentTo = isSent ? person.email : undefined;
+  if (!viewer || !hasOwnBallot(viewer, session)) return null;
+  const sentTo = isSent ? viewer.person.email : undefined;
   return <OwnBallotForm sessionId={session.id} sentTo={sentTo} />;
 };
 

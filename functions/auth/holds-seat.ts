@@ -1,0 +1,14 @@
+import type { LocalDate } from "../../schemas/primitives.ts";
+import type { Seat } from "../../schemas/registry/registry.ts";
+import type { Deps } from "../ports/deps.ts";
+
+/** Whether a person holds a seat on a day, without which a link that was issued for it is dead. */
+export async function holdsSeat(
+  { registry }: Pick<Deps, "registry">,
+  personId: string,
+  { role, organisationId }: Seat,
+  day: LocalDate,
+): Promise<boolean> {
+  const seats = await registry.listSeatsByPerson(personId, day);
+  return seats.some((seat) => seat.role === role && seat.organisationId === organisationId);
+}
