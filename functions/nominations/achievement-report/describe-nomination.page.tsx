@@ -2,6 +2,7 @@ import { shortAwardName, needsOnlyMerit } from "../../../schemas/catalogue/award
 import { isGeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { withoutListMark } from "../eligibility/declared-awards.rules.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CheckboxGroup } from "../../platform/components/forms/choices.tsx";
@@ -120,7 +121,7 @@ const EarlierAwards = ({ form, nomination, registryAwards }: Props) => {
     <a href={routes.unitEarlierAwards(nomination.nominee.organisationId)}>{messages.sendScan}</a>
   );
   const toOptions = (lines: readonly string[]) =>
-    lines.map((line) => ({ value: line, label: line }));
+    lines.map((line) => ({ value: line, label: withoutListMark(line) }));
   return (
     <>
       <h2>{dossierMessages[language].fields.earlierAwards}</h2>

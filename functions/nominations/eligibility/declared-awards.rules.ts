@@ -10,6 +10,8 @@ export type RecordedAward = Pick<PastAward, "award" | "citation" | "revokedBy" |
 /** A decision's number, such as `178/QĐ-LMHTXVN`. A date is none. */
 export const decisionNumberPattern = /(?<![\d/])\d+(?:\/\d{4})?\/\p{L}[\p{L}\d-]*/u;
 
+export const withoutListMark = (line: string): string => line.replace(/^\s*[-+•*]\s*/u, "").trim();
+
 const saysNone = /^(?:khong|chua)(?: co)?\.?$/u;
 
 /**
@@ -27,7 +29,7 @@ export function listDeclaredAwards(
   }));
   return earlierAwards
     .split("\n")
-    .map((line) => line.replace(/^\s*[-+•*]\s*/u, "").trim())
+    .map(withoutListMark)
     .filter((line) => {
       const text = normaliseForSearch(line);
       const cited = findDecisionNumber(line);

@@ -1,3 +1,4 @@
+import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination, Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
@@ -53,14 +54,14 @@ type CreateDraftResult =
  * returns the same draft.
  */
 export async function createDraftNomination(
-  deps: Pick<Deps, "clock" | "nominations" | "registry">,
+  deps: Pick<Deps, "clock" | "earlierAwards" | "nominations" | "registry">,
   input: DraftInput,
 ): Promise<CreateDraftResult> {
   const { season, award, owner, seat } = input;
   const at = deps.clock.now();
   const day = toLocalDate(at);
   const isPerson = input.nominee.kind === "individual";
-  const [units, seasonNominations, campaign, pledgeProblems, home, legalChanges] =
+  const [units, seasonNominations, campaign, pledgeProblems, home, legalChanges, entries] =
     await Promise.all([
       loadAwardsByUnit(deps, [owner.id]),
       isPerson || isMeritCertificate(award) ? loadSeasonNominations(deps, season, owner.id) : [],
@@ -68,6 +69,7 @@ export async function createDraftNomination(
       findPledgeObstacles(deps, { season, award, owner }),
       findResponsibleAlliance(deps, owner),
       deps.registry.listLegalChanges(),
+      deps.earlierAwards.listByOrganisation(owner.id),
     ]);
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
   const identity: NomineeIdentity = isPerson
@@ -101,6 +103,8 @@ export async function createDraftNomination(
   if (obstacles.length > 0) return { outcome: "refused", obstacles, marks };
 
   if (!home) return { outcome: "no-alliance" };
+  const unconfirmed = entries.filter(({ state }) => state === "draft" || state === "waiting");
+  const entered = selectNomineeAwards(nominee, unconfirmed.map(toPastAward), []);
   const draft = buildDraftNomination(
     {
       id: input.id,
@@ -109,7 +113,7 @@ export async function createDraftNomination(
       nominee: { ...nominee, organisationId: owner.id },
       ownerId: owner.id,
       ...home,
-      earlierAwards: formatPastAwards(pastAwards),
+      earlierAwards: formatPastAwards([...pastAwards, ...entered]),
       ...(seat.organisationId !== owner.id && {
         writing: { personId: seat.personId, checked: {} },
       }),

@@ -11,6 +11,8 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
+import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
 import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
 import type { startForm } from "./start-form.rules.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
@@ -29,6 +31,8 @@ type Props = {
   readonly organisations: readonly Organisation[];
   /** Set if none of the organisations may nominate for the award. */
   readonly grantedByOthers: CompetenceObstacle | undefined;
+  /** For each organisation, the pledge that the award needs and that it lacks. */
+  readonly unpledged: readonly (readonly MissingPledgeObstacle[])[];
   /** Points on the cluster's scale replace an uploaded score sheet. */
   readonly isScored: boolean;
   /** Id of the cooperative on whose behalf the user writes. */
@@ -69,6 +73,13 @@ export const StartNominationPage = (props: Props) => {
         caption={`${rule.name[language]} · ${season.name}`}
         lead={messages.nomineeLead}
       />
+      {props.unpledged.map((obstacles, index) => (
+        <UnpledgedNotice
+          obstacles={obstacles}
+          canRegister={unit === undefined}
+          unitName={organisations.length > 1 ? organisations[index]?.name : undefined}
+        />
+      ))}
       {(rule.follows !== undefined || rule.once) && (
         <EarlierAwardsLink unitId={organisations.length === 1 ? organisations[0]?.id : undefined} />
       )}

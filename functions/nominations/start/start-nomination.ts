@@ -14,6 +14,7 @@ import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { findAllianceManagerSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { createDraftNomination } from "./create-draft.ts";
@@ -25,7 +26,13 @@ import { formatObstacle, startMessages } from "../eligibility/start.messages.ts"
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { requireOfferedOwners } from "../eligibility/offered-awards.ts";
 
-const dependencies = [providers.clock, providers.nominations, providers.random, providers.registry];
+const dependencies = [
+  providers.clock,
+  providers.earlierAwards,
+  providers.nominations,
+  providers.random,
+  providers.registry,
+];
 
 /**
  * Starts a nomination: the user chooses a season and award, then names the nominee, which creates
@@ -88,6 +95,9 @@ const showForm = async (
         { season, award, legalChanges },
         organisations,
         toLocalDate(deps.clock.now()),
+      ),
+      unpledged: await Promise.all(
+        organisations.map((owner) => findPledgeObstacles(deps, { season, award, owner })),
       ),
       isScored: await hasScale(deps, season, award, organisations[0]),
       unit,

@@ -13,16 +13,39 @@ import {
   applyDetailChanges,
   maxDetailChars,
 } from "../../nominations/achievement-report/details.rules.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat, findOwnerSeat, findWriterSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
+
+type DossierDeps = Pick<Deps, "clock" | "nominations">;
+
+/**
+ * Lists an entry from the unit's page in its nominee's drafts. A draft that the head has confirmed
+ * only offers it, because a change would cancel the confirmation.
+ */
+export async function addToDrafts(
+  deps: DossierDeps,
+  viewer: Viewer,
+  entry: EarlierAward,
+): Promise<void> {
+  const { items } = await deps.nominations.listByOwner(entry.organisationId);
+  const drafts = items.filter(
+    ({ state, nominee }) =>
+      state === "draft" && selectNomineeAwards(nominee, [toPastAward(entry)], []).length > 0,
+  );
+  await mapInBatches(drafts, async (draft) => {
+    const isConfirmed = confirmedDocuments(await deps.nominations.listFiles(draft.id)).length > 0;
+    if (!isConfirmed) await addToDossier(deps, viewer, draft.id, entry);
+  });
+}
 
 /**
  * Lists an entry in the `earlierAwards` of the dossier from which it was entered. Idempotent. Returns
  * false if the viewer cannot edit that dossier or the award is another nominee's.
  */
 export async function addToDossier(
-  deps: Pick<Deps, "clock" | "nominations">,
+  deps: DossierDeps,
   viewer: Viewer,
   nominationId: Id,
   entry: EarlierAward,

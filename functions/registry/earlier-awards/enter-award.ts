@@ -17,7 +17,7 @@ import { InvalidInput } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { resolveAwardName } from "./earlier-award.rules.ts";
-import { addToDossier } from "./add-to-dossier.ts";
+import { addToDossier, addToDrafts } from "./add-to-dossier.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { UnitEntriesPage } from "./entry-lists.page.tsx";
 import { entryForm, parseDeclaredAward, toEntryInput } from "./entry-form.rules.ts";
@@ -71,10 +71,12 @@ export function enterAward(
           entered: { by: viewer.person, at },
           version: 0,
         };
-        const nextPath = async (saved: EarlierAward) =>
-          nominationId !== undefined && (await addToDossier(deps, viewer, nominationId, saved))
-            ? `${routes.nominationDetails(nominationId)}?part=awards`
-            : routes.earlierAward(saved.id);
+        const nextPath = async (saved: EarlierAward) => {
+          if (nominationId === undefined) await addToDrafts(deps, viewer, saved);
+          else if (await addToDossier(deps, viewer, nominationId, saved))
+            return `${routes.nominationDetails(nominationId)}?part=awards`;
+          return routes.earlierAward(saved.id);
+        };
         const existing = entries.find((other) => other.id === id);
         if (existing && hasSameFacts(existing, entry)) return nextPath(existing);
         // The user went back to a form that was already used, and entered another award.

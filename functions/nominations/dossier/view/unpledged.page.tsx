@@ -10,16 +10,26 @@ type Props = {
   readonly canRegister: boolean;
   /** Whether a draft already exists and is waiting for the pledge. */
   readonly hasDraft?: boolean;
+  /** For a viewer who nominates for several units. */
+  readonly unitName?: string | undefined;
 };
 
 /** Renders a warning that a unit has not pledged for the year, with a link to register. */
-export const UnpledgedNotice = ({ obstacles: [obstacle], canRegister, hasDraft }: Props) => {
+export const UnpledgedNotice = ({
+  obstacles: [obstacle],
+  canRegister,
+  hasDraft,
+  unitName,
+}: Props) => {
   const { language } = usePageContext();
   if (obstacle?.kind !== "not-pledged") return null;
   const messages = startMessages[language];
   const { year, unitId, state } = obstacle;
   return (
-    <Notice kind="warning" title={messages.unpledged(year.year)}>
+    <Notice
+      kind="warning"
+      title={[unitName, messages.unpledged(year.year)].filter(Boolean).join(": ")}
+    >
       <p>{formatObstacle(obstacle, language)}</p>
       {hasDraft && <p>{messages.keptUnpledged}</p>}
       {canRegister && state !== "over" && (

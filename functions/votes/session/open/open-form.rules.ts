@@ -57,6 +57,11 @@ export const openSessionForm = (
         })),
       }),
       keptReason: field.ifAbsent(legacyFormReason, prose("keptReason", maxExplanationLength, 2)),
+      date: dayField(language, {
+        label: messages.date,
+        hint: messages.dateHint,
+      }),
+      time: timeField(language, { label: messages.time, hint: messages.timeHint }),
       opensDate: field.optional(
         dayField(language, {
           label: messages.opensDate,
@@ -66,11 +71,6 @@ export const openSessionForm = (
       opensTime: field.optional(
         timeField(language, { label: messages.opensTime, hint: messages.opensTimeHint }),
       ),
-      date: dayField(language, {
-        label: messages.date,
-        hint: messages.dateHint,
-      }),
-      time: timeField(language, { label: messages.time, hint: messages.timeHint }),
       note: prose("note", 2000, 6),
       agenda: prose("agenda", 2 * maxAgendaLines * maxAgendaLineLength, 4),
       ...meetingFields(language, electorate),

@@ -26,7 +26,7 @@ export type SessionForm = MeetingFormInput & {
 export type SessionFormError = ListOrScheduleError | MeetingError;
 
 type ListOrScheduleError = {
-  readonly field: "agenda" | "opensDate" | "date" | "nominations" | "keptReason";
+  readonly field: "agenda" | "opensDate" | "opensTime" | "date" | "nominations" | "keptReason";
   readonly problem:
     | "agenda-lines"
     | "agenda-line-long"
@@ -68,8 +68,8 @@ export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSes
     ...(formInput.nominations.length === 0
       ? [{ field: "nominations", problem: "nobody-listed" } as const]
       : []),
-    ...validateOpeningTime(opensAt, now),
     ...validateClosingTime(closesAt, opensAt ?? now),
+    ...validateOpeningTime(formInput, opensAt, now),
     ...validateAgenda(agenda),
   ];
   if (opensAt === undefined || closesAt === undefined || errors.length > 0) {
@@ -107,8 +107,15 @@ const parseOpeningTime = (
 /**
  * An opening time earlier today is accepted, because it may have passed while the form was open.
  */
-const validateOpeningTime = (opensAt: Instant | undefined, now: Instant): SessionFormError[] => {
-  if (opensAt === undefined) return [{ field: "opensDate", problem: "opens-unreadable" }];
+const validateOpeningTime = (
+  { opensDate }: Pick<SessionForm, "opensDate">,
+  opensAt: Instant | undefined,
+  now: Instant,
+): SessionFormError[] => {
+  if (opensAt === undefined) {
+    const field = LocalDate.safeParse(opensDate).success ? "opensTime" : "opensDate";
+    return [{ field, problem: "opens-unreadable" }];
+  }
   if (toLocalDate(opensAt) < toLocalDate(now))
     return [{ field: "opensDate", problem: "opens-past" }];
   return opensAt > addSeconds(now, sessionRules.maxOpenSeconds)

@@ -4,6 +4,8 @@ import { listDeclaredAwards } from "../../../../functions/nominations/eligibilit
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { enterAward } from "../../../../functions/registry/earlier-awards/enter-award.ts";
 import type { ParsedRequest } from "../../../../functions/platform/request.ts";
+import { addCheckedFile } from "../../../../functions/nominations/documents/files.rules.ts";
+import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aBallotRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
@@ -127,4 +129,45 @@ it("offers an award that the alliance recorded apart from the self-declared ones
   );
   expect((await deps.nominations.find(id))?.earlierAwards).toBe(value);
   expect(parsePage(await describeNomination(deps, part)).text).not.toContain("Tự khai");
+});
+
+const startDraft = () =>
+  startNomination(deps, post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
+const readAwardsPart = async () =>
+  parsePage(
+    await describeNomination(
+      deps,
+      asOfficer({ params: { id }, query: new URLSearchParams({ part: "awards" }) }),
+    ),
+  );
+
+it.each([
+  ["before", [() => enter("htx-po-ko"), startDraft]],
+  ["after", [startDraft, () => enter("htx-po-ko")]],
+])("ticks an award that was added on the unit's page %s the draft began", async (_when, steps) => {
+  for (const step of steps) await step();
+  const isTicked = async () =>
+    (await readAwardsPart()).labelled("Bằng khen của UBND tỉnh")?.hasAttribute("checked");
+  expect(await isTicked()).toBe(true);
+  await describeNomination(deps, post({ part: "awards", earlierAwards: "" }, { id }));
+  expect(await isTicked()).toBe(false);
+});
+
+it("does not cancel the head's confirmation for an award that is added on the unit's page", async () => {
+  await startDraft();
+  const before = (await deps.nominations.find(id))!;
+  const at = deps.clock.now();
+  const confirmed = { by: "Y Blơ", email: "blo@poko.example", at };
+  const file = anAcceptedFile(id, "achievement-report", { confirmed });
+  const saved = await deps.nominations.save({ before, ...addCheckedFile(before, [], file) });
+  await enter("htx-po-ko");
+  expect(await deps.nominations.find(id)).toEqual(saved);
+});
+
+it("labels a declared line without its list mark", async () => {
+  await startDraft();
+  await describeNomination(deps, post({ part: "awards", earlierAwards: `- ${line}` }, { id }));
+  const { text, labelled } = await readAwardsPart();
+  expect(text).not.toContain(`- ${line}`);
+  expect(labelled(line)?.attributes["value"]).toBe(`- ${line}`);
 });

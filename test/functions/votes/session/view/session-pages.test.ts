@@ -9,6 +9,7 @@ import { showSession } from "../../../../../functions/votes/session/view/show-se
 import { printMinutes } from "../../../../../functions/votes/minutes/print-minutes.ts";
 import { openSessionRoute } from "../../../../../functions/votes/session/open/open-session.ts";
 import type { MinutesDocument } from "../../../../../schemas/documents/minutes-document.ts";
+import { parsePage } from "../../../../support/page-reader.ts";
 import { anId } from "../../../../support/a-session.ts";
 import { agreeTo, voteFixture } from "../../vote-fixture.ts";
 
@@ -90,6 +91,18 @@ describe("the form that opens a session", () => {
     expect(page).toContain("5 thành viên; cần ít nhất 4 người bỏ phiếu");
     // Five days later is a Saturday.
     expect(page).toContain('value="17/10/2022"');
+  });
+
+  it.each([
+    [{ opensDate: "2022-10-12" }, ["#opensTime"]],
+    [{ opensTime: "08:00" }, ["#opensDate"]],
+    [{ opensDate: "x", opensTime: "x", date: "x" }, ["#date", "#opensDate", "#opensTime"]],
+    [{ opensDate: "2022-10-09", opensTime: "08:00", date: "2099-01-01" }, ["#date", "#opensDate"]],
+  ])("lists the errors of %o at their fields, in the page's order", async (changes, fields) => {
+    const { links } = parsePage(await newSession("an-lam-dong", "cluster", form(changes)));
+    expect(links.map(({ href }) => href).filter((href) => /^#(?:date|opens)/u.test(href))).toEqual(
+      fields,
+    );
   });
 
   it.each([
