@@ -2,6 +2,7 @@ import { getAward } from "../../schemas/catalogue/awards.ts";
 import { routes } from "../../schemas/routes/routes.ts";
 import { formatDecisionNumber } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatShortDate } from "../../schemas/values/dates.ts";
+import { yearOf } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { ButtonLink } from "../platform/components/forms/button.tsx";
 import { Ceremony } from "../platform/components/documents/ceremony.tsx";
 import { CertificateMiniature } from "../platform/components/documents/certificate.tsx";
@@ -28,6 +29,9 @@ export const AwardCeremony = ({ nomination, award }: Props) => {
     >
       <ButtonLink href={routes.nominationCertificatePdf(nomination.id)} download>
         {messages.downloadCertificate}
+      </ButtonLink>
+      <ButtonLink href={routes.verifyDecisionPdf(number, yearOf(date))} kind="secondary" download>
+        {messages.downloadDecision}
       </ButtonLink>
       <ButtonLink href={new URL(verifyUrl).pathname} kind="secondary">
         {messages.verify}

@@ -14,6 +14,7 @@ import {
   type DossierGap,
   type SlotEntry,
   slotEditPath,
+  textEditPath,
 } from "../nominations/dossier/checklist.rules.ts";
 import {
   missingAnswerPath,
@@ -24,32 +25,19 @@ import { describeFileRefusal } from "../nominations/documents/refusals.messages.
 import { findMissingReportFields } from "../nominations/letters/report-documents.rules.ts";
 import { reportStatusHint } from "../nominations/letters/report.messages.ts";
 import { getScaleMessages } from "../nominations/scores/scores.messages.ts";
-import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
-/** Renders a draft's task list, and a button for the next step. A returned dossier has only the button. */
-export const DossierTasks = (view: NominationView) => {
+export const NextCorrectionButton = (view: NominationView) => {
   const messages = nominationMessages[usePageContext().language];
-  const { tasks, next, submit } = planTasks(view);
-  // A unit that has not pledged must do that first, from the notice at the top of the page.
-  const kind = view.unpledged.length > 0 ? "secondary" : "primary";
-  const button = !view.hasMissedSeason && (
+  const { next } = planTasks(view);
+  return (
     <div class="acts">
-      <ButtonLink href={next ?? routes.nominationSubmit(view.nomination.id)} kind={kind}>
-        {next === undefined ? submit : messages.continue}
+      <ButtonLink href={next ?? routes.nominationSubmit(view.nomination.id)}>
+        {next === undefined ? messages.answer : messages.continue}
       </ButtonLink>
     </div>
-  );
-  return view.nomination.state === "returned" ? (
-    <>{button}</>
-  ) : (
-    <section class="card" aria-labelledby="to-do">
-      <h2 id="to-do">{messages.toDo}</h2>
-      <TaskList items={tasks} />
-      {button}
-    </section>
   );
 };
 
@@ -66,35 +54,30 @@ export const DossierTasksFold = (view: NominationView) => {
   );
 };
 
-/** Lists a dossier's tasks, with the URL of the next one and the label of the last. */
+/** Lists a dossier's tasks, with the URL of the next one. */
 const planTasks = (view: NominationView) => {
   const { language } = usePageContext();
-  const { nomination, checklist, unpledged } = view;
+  const { nomination, checklist } = view;
   const messages = nominationMessages[language];
   const { id } = nomination;
   const gaps = findDossierGaps(checklist).length;
   const [unanswered] = pendingReportAnswers(view);
   const hasRequiredText = checklist.texts.every(({ state }) => state !== "missing");
   const openCount = unanswered && hasRequiredText ? gaps + 1 : gaps;
-  const next = nextTaskUrl(checklist, id, unanswered, pendingHeadName(nomination) !== undefined);
-  const submit = nomination.dossierVersion > 0 ? messages.answer : messages.submit;
-  const needsPledge = unpledged.length > 0;
-  const submitTask: Task = view.hasMissedSeason
-    ? { title: submit, state: "waiting", stateLabel: missedSeasonMessages[language].state }
-    : {
-        title: submit,
-        ...(gaps === 0 && { href: routes.nominationSubmit(id) }),
-        hint: gaps === 0 ? messages.completeNext : messages.gaps(openCount),
-        state: next === undefined && !needsPledge ? "missing" : "waiting",
-        stateLabel:
-          needsPledge || gaps > 0 ? messages.notYet : next ? messages.mendFirst : messages.complete,
-      };
+  const next = nextTaskUrl(checklist, nomination, unanswered);
+  const submitTask: Task = {
+    title: messages.answer,
+    ...(gaps === 0 && { href: routes.nominationSubmit(id) }),
+    hint: gaps === 0 ? messages.completeNext : messages.gaps(openCount),
+    state: next === undefined ? "missing" : "waiting",
+    stateLabel: gaps > 0 ? messages.notYet : next ? messages.mendFirst : messages.complete,
+  };
   const tasks = [
-    textTask(checklist, id, unanswered, language),
+    textTask(checklist, nomination, unanswered, language),
     ...slotTasks(checklist, language, nomination),
     submitTask,
   ];
-  return { tasks, next, submit };
+  return { tasks, next };
 };
 
 /**
@@ -104,7 +87,7 @@ const planTasks = (view: NominationView) => {
 const pendingReportAnswers = (view: NominationView): readonly MissingAnswer[] =>
   view.nomination.report &&
   findDossierGaps(view.checklist).some((gap) => gap.kind === "slot" && isGeneratedSlot(gap.slot))
-    ? findMissingReportFields(view)
+    ? findMissingReportFields(view, view.files)
     : [];
 
 /**
@@ -113,13 +96,14 @@ const pendingReportAnswers = (view: NominationView): readonly MissingAnswer[] =>
  */
 const nextTaskUrl = (
   list: Checklist,
-  id: string,
+  nomination: Nomination,
   unanswered: MissingAnswer | undefined,
-  isHeadAsked: boolean,
 ): string | undefined => {
-  if (list.textReasons.length > 0) return routes.nominationDetails(id);
+  const { id } = nomination;
+  const isHeadAsked = pendingHeadName(nomination) !== undefined;
+  if (list.textReasons.length > 0) return textEditPath(nomination);
   const slotToFix = list.slots.find(({ state }) => state === "fix");
-  if (slotToFix) return slotEditPath(id, slotToFix);
+  if (slotToFix) return slotEditPath(nomination, slotToFix);
   if (unanswered) return missingAnswerPath(id, unanswered);
   const gaps = findDossierGaps(list);
   const isAsked = (gap: DossierGap) =>
@@ -127,7 +111,7 @@ const nextTaskUrl = (
   // Scoring comes first, because the points are part of the report that the head confirms.
   const toScore = gaps.find((candidate) => candidate.kind === "text" || candidate.byScale);
   const gap = toScore ?? gaps.find((candidate) => !isAsked(candidate)) ?? gaps[0];
-  return gap && (gap.kind === "slot" ? slotEditPath(id, gap) : routes.nominationDetails(id));
+  return gap && (gap.kind === "slot" ? slotEditPath(nomination, gap) : textEditPath(nomination));
 };
 
 const taskStates = {
@@ -141,7 +125,7 @@ const taskStates = {
 
 const textTask = (
   { texts, textReasons }: Checklist,
-  id: string,
+  nomination: Nomination,
   unanswered: MissingAnswer | undefined,
   language: Language,
 ): Task => {
@@ -152,8 +136,8 @@ const textTask = (
     title: messages.details,
     href:
       state === "missing" && unanswered
-        ? missingAnswerPath(id, unanswered)
-        : routes.nominationDetails(id),
+        ? missingAnswerPath(nomination.id, unanswered)
+        : textEditPath(nomination),
     hint:
       textReasons.length > 0
         ? textReasons.map(messages.askedBack).join(" ")
@@ -172,7 +156,7 @@ const slotTasks = (
 ): Task[] =>
   entries.map((entry) => ({
     title: slots[entry.slot][language],
-    href: slotEditPath(nomination.id, entry),
+    href: slotEditPath(nomination, entry),
     hint: slotHint(entry, language, nomination),
     state: taskStates[entry.state],
     stateLabel: dossierMessages[language].states[entry.state],

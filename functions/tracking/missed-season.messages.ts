@@ -7,7 +7,6 @@ export const missedSeasonMessages = defineMessages({
     next: "Đợt xét không nhận hồ sơ nữa. Hồ sơ vẫn được lưu; nếu Ban Tổ chức cán bộ gia hạn đợt xét, ông/bà nộp được ngay.",
     nextInProvince:
       "Đợt xét không nhận hồ sơ nữa. Hồ sơ vẫn được lưu; nếu Liên minh HTX tỉnh gia hạn đợt xét, ông/bà nộp được ngay.",
-    state: "Đã hết hạn nộp",
     unitEnded: "Hồ sơ này không nộp được nữa",
   },
   en: {
@@ -15,7 +14,6 @@ export const missedSeasonMessages = defineMessages({
     next: "The season no longer accepts dossiers. This one stays saved, and you can submit it if the desk extends the season.",
     nextInProvince:
       "The season no longer accepts dossiers. This one stays saved, and you can submit it if the provincial alliance extends the season.",
-    state: "Deadline missed",
     unitEnded: "This dossier can no longer be submitted",
   },
 });

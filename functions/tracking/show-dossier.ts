@@ -11,10 +11,11 @@ import {
 } from "../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../platform/reply.ts";
 import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
+import { showDraft } from "./draft/show-draft.ts";
 import { loadTrace } from "./trace/load-trace.ts";
 import { loadPastMails, loadStatusOf } from "./load-status.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
-import type { NominationNotice } from "./status.rules.ts";
+import type { NominationNotice, NominationView } from "./status.rules.ts";
 import { loadRemindersFromQuery } from "../work/stalls/reminded-today.ts";
 import { withAwaitedSeat } from "../work/stalls/stall.rules.ts";
 
@@ -22,6 +23,7 @@ const dependencies = [
   providers.clock,
   providers.decisions,
   providers.drawCode,
+  providers.files,
   providers.hasher,
   providers.mailRecords,
   providers.nominations,
@@ -34,8 +36,9 @@ const dependencies = [
 /** Shows a nomination's status page: its certificate, or its stage, holder and next step. */
 export async function showDossier(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, params, pageContext, query }: SignedInRequest<{ id: string }>,
+  request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
+  const { viewer, params, pageContext, query } = request;
   const stored = await loadReadableNomination(deps, viewer, params.id);
   const { state, decisionId } = stored;
   const decision =
@@ -54,7 +57,7 @@ export async function showDossier(
   ]);
   const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
   const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
-  return htmlReply(pageContext, ShowNominationPage, {
+  const view: NominationView = {
     ...status,
     now: deps.clock.now(),
     trace,
@@ -68,7 +71,10 @@ export async function showDossier(
     },
     notice: parseNotice(query.get("said")),
     remindedBefore: desk ? await loadRemindersFromQuery(deps, query) : undefined,
-  });
+  };
+  return state === "draft" && view.is.owner && !view.ownerEnded
+    ? showDraft(deps, request, view)
+    : htmlReply(pageContext, ShowNominationPage, view);
 }
 
 const noticeCodes: readonly NominationNotice[] = [

@@ -12,15 +12,14 @@ import { FreezeFacts } from "../nominations/dossier/view/freeze-facts.page.tsx";
 import { activeFreeze, onHoldSince } from "../nominations/eligibility/freeze.rules.ts";
 import { freezeMessages } from "../nominations/eligibility/freeze.messages.ts";
 import { AnswerObjectionLink } from "../nominations/dossier/view/questions.page.tsx";
-import { UnpledgedNotice } from "../nominations/dossier/view/unpledged.page.tsx";
 import { UnlistedNotice } from "../nominations/dossier/view/unlisted.page.tsx";
 import { filesOfVersion } from "../nominations/documents/file-order.rules.ts";
 import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-section.page.tsx";
 import { HistoryCard } from "./timeline/history.page.tsx";
-import { DossierTasks, DossierTasksFold } from "./dossier-tasks.page.tsx";
+import { NextCorrectionButton, DossierTasksFold } from "./dossier-tasks.page.tsx";
 import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
 import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
-import { StatusSummary } from "./status.page.tsx";
+import { ActionNotice, StatusSummary } from "./status.page.tsx";
 import type { NominationView } from "./status.rules.ts";
 import { FactConfirmationSection } from "./written-facts.page.tsx";
 import { SummaryCard } from "../nominations/dossier/view/summary-card.page.tsx";
@@ -33,25 +32,13 @@ import { AlreadyRemindedNotice } from "../work/stalls/reminded.page.tsx";
 /** Renders a nomination's page: its status, next action and track, then its content and history. */
 export const ShowNominationPage = (view: NominationView) => {
   const { language } = usePageContext();
-  const { nomination, season, notice, is, award } = view;
+  const { nomination, season, is, award } = view;
   const messages = nominationMessages[language];
-  const noticeMessages = { ...messages.said, ...freezeMessages[language].said };
   const isReturned = nomination.state === "returned";
-  const hasTasks = is.owner && !view.ownerEnded && (nomination.state === "draft" || isReturned);
+  const hasTasks = is.owner && !view.ownerEnded && isReturned;
   return (
     <Layout title={nomination.nominee.name} width="board">
-      {notice && (
-        <Notice
-          kind={
-            ["sealed", "changed", "nobody", "unheld", "enough"].includes(notice)
-              ? "warning"
-              : "done"
-          }
-          title={noticeMessages[notice].title}
-        >
-          <p>{noticeMessages[notice].next}</p>
-        </Notice>
-      )}
+      <ActionNotice {...view} />
       {view.remindedBefore && <AlreadyRemindedNotice mails={view.remindedBefore} />}
       {award && view.amended.length > 0 && <StatusSummary {...view} />}
       {award ? (
@@ -64,7 +51,6 @@ export const ShowNominationPage = (view: NominationView) => {
       )}
       <FrozenNotice {...view} />
       {is.owner && <UnlistedNotice unit={view.owner} />}
-      {hasTasks && <UnpledgedNotice obstacles={view.unpledged} canRegister={!is.writer} hasDraft />}
       <OpenQuestionNotice {...view} />
       <div class="card">
         {!award && (
@@ -72,14 +58,13 @@ export const ShowNominationPage = (view: NominationView) => {
             class={`status ${isReturned ? "is-returned" : view.trace?.stall ? "is-stalled" : ""}`}
           >
             <StatusSummary {...view} />
-            {hasTasks && isReturned && <DossierTasks {...view} />}
+            {hasTasks && <NextCorrectionButton {...view} />}
           </div>
         )}
         <DossierTrack {...view} />
       </div>
       <div class="dossier">
         <div>
-          {hasTasks && !isReturned && <DossierTasks {...view} />}
           {hasTasks && <FactConfirmationSection {...view} />}
           <SummaryCard
             merit={nomination.merit}
@@ -88,7 +73,7 @@ export const ShowNominationPage = (view: NominationView) => {
           />
           <DocumentsCard {...view} />
           <div class="card">
-            {hasTasks && isReturned && <DossierTasksFold {...view} />}
+            {hasTasks && <DossierTasksFold {...view} />}
             <NominationFacts {...view} />
             <QuestionsSection {...view} />
             <SubmittedVersions {...view} />

@@ -5,6 +5,9 @@ import { DueDate, TraceSection } from "./trace/trace.page.tsx";
 import { Notice } from "../platform/components/notice.tsx";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { lacksCluster } from "../../schemas/rules/registry/cluster.rules.ts";
+import { isOpenPoint } from "../nominations/dossier/checklist.rules.ts";
+import { freezeMessages } from "../nominations/eligibility/freeze.messages.ts";
+import { StateTag } from "../platform/components/state-tag.tsx";
 import { isFrozen } from "../nominations/eligibility/freeze.rules.ts";
 import {
   verifyPathForCitation,
@@ -43,26 +46,38 @@ export const StatusSummary = (view: NominationView) => {
   }
 };
 
-const Draft = ({ season, is, hasMissedSeason }: NominationView) => {
+/** Reports the action that led to this page. */
+export const ActionNotice = ({ notice }: NominationView) => {
   const { language } = usePageContext();
-  const messages = nominationMessages[language];
-  if (hasMissedSeason) {
-    const { title, next, nextInProvince } = missedSeasonMessages[language];
-    return (
-      <Notice kind="warning" title={title(formatLongDate(season.closes, language))}>
-        <p>{season.allianceId === undefined ? next : nextInProvince}</p>
-      </Notice>
-    );
-  }
-  return is.owner ? (
-    <>
-      <h2>{messages.draftTitle}</h2>
-      <p>{messages.draftLead(formatLongDate(season.closes, language))}</p>
-    </>
-  ) : (
-    <h2>{messages.prepare}</h2>
+  if (!notice) return null;
+  const { title, next } = {
+    ...nominationMessages[language].said,
+    ...freezeMessages[language].said,
+  }[notice];
+  const isWarning = ["sealed", "changed", "nobody", "unheld", "enough"].includes(notice);
+  return (
+    <Notice kind={isWarning ? "warning" : "done"} title={title}>
+      <p>{next}</p>
+    </Notice>
   );
 };
+
+export const MissedSeasonNotice = ({ season }: NominationView) => {
+  const { language } = usePageContext();
+  const { title, next, nextInProvince } = missedSeasonMessages[language];
+  return (
+    <Notice kind="warning" title={title(formatLongDate(season.closes, language))}>
+      <p>{season.allianceId === undefined ? next : nextInProvince}</p>
+    </Notice>
+  );
+};
+
+const Draft = (view: NominationView) =>
+  view.hasMissedSeason ? (
+    <MissedSeasonNotice {...view} />
+  ) : (
+    <h2>{nominationMessages[usePageContext().language].prepare}</h2>
+  );
 
 const Returned = (view: NominationView) => {
   const { language } = usePageContext();
@@ -71,6 +86,8 @@ const Returned = (view: NominationView) => {
   const { returnReasons, route, current } = nomination;
   const stage = route[current];
   const returned = history.find(({ kind }) => kind === "returned");
+  const open = returnReasons.filter((point) => isOpenPoint(view.checklist, point));
+  const { toFix, allFixed, fixed } = traceMessages[language];
   const returnedOn = formatLongDate(toLocalDate(nomination.since), language);
   return (
     <>
@@ -78,11 +95,12 @@ const Returned = (view: NominationView) => {
       <section aria-labelledby="returned">
         <h2 id="returned">
           {messages.returnedTitle}
-          {returnReasons.length > 0 && `. ${traceMessages[language].toFix(returnReasons.length)}`}
+          {returnReasons.length > 0 && `. ${open.length > 0 ? toFix(open.length) : allFixed}`}
         </h2>
-        {returnReasons.map(({ slot, reason }) => (
+        {returnReasons.map((point) => (
           <p class="as-typed">
-            {slot !== undefined && <strong>{slots[slot][language]}: </strong>}“{reason}”
+            {point.slot !== undefined && <strong>{slots[point.slot][language]}: </strong>}“
+            {point.reason}” {!open.includes(point) && <StateTag shape="tick" text={fixed} />}
           </p>
         ))}
         <p class="facts">{returned?.by ? `${returned.by}, ${returnedOn}` : returnedOn}</p>

@@ -27,6 +27,14 @@ const download = async (path: string, email: string) => {
 const portrait = [595, 842];
 const landscape = [842, 595];
 
+it("links an awarded nomination's page to its decision", async () => {
+  const officer = officerOf("htx-nam-yang");
+  const cookie = await fetchSessionCookie(url, officer);
+  const page = await fetch(`${url}/nominations/${nominations.closed}`, { headers: { cookie } });
+  const link = parse(await page.text()).querySelector(".ceremony a[href$='/decision.pdf']");
+  expect((await download(link?.getAttribute("href") ?? "", officer)).text).toContain("QUYẾT ĐỊNH");
+});
+
 it("lets an officer print the certificate of a decided nomination, and the desk all of them", async () => {
   const path = `/nominations/${nominations.closed}/certificate.pdf`;
   const own = await download(path, officerOf("htx-nam-yang"));

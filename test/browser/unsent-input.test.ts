@@ -47,6 +47,7 @@ const startReport = async (page: Page): Promise<string> => {
   await page.goto("/nominations/new?season=bang-khen-2022&award=MERIT_BCH");
   await page.locator("#who").check();
   await submit(page);
+  await page.goto(`${page.url()}/details`);
   return page.url();
 };
 

@@ -108,7 +108,7 @@ it("reports a lost connection and allows a retry", async () => {
     buffer: Buffer.from("x"),
   });
   await page.getByText("Chưa tải lên được").waitFor();
-  expect(await page.locator("form:has(#evidence-file) .button").isVisible()).toBe(true);
+  expect(await page.locator("form:has(#evidence-file) button.button").isVisible()).toBe(true);
   expect(await findPageFaults(page)).toEqual([]);
   const asked = page.waitForEvent("dialog");
   // `click` would wait for a navigation that the dialog cancels.
@@ -130,7 +130,7 @@ it("without script, warns of a chosen file and offers no way past it", async () 
     .locator("#evidence-file")
     .setInputFiles({ name: "anh.png", mimeType: "image/png", buffer: makePng(9, 20) });
   expect([await warning.isVisible(), await done.isVisible()]).toEqual([true, false]);
-  expect(await page.locator("form:has(#evidence-file) .button").isVisible()).toBe(true);
+  expect(await page.locator("form:has(#evidence-file) button.button").isVisible()).toBe(true);
   await page.getByRole("button", { name: "Bỏ tệp đã chọn" }).click();
   expect([await warning.isVisible(), await done.isVisible()]).toEqual([false, true]);
 });

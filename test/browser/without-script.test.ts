@@ -34,7 +34,7 @@ const uploadFile = async (page: Page, { slot, fileName, mediaType, bytes }: Doss
     page.keyboard.press("Enter"),
   ]);
   await chooser.setFiles({ name: fileName, mimeType: mediaType, buffer: Buffer.from(bytes) });
-  await press(page, page.locator(`form:has(#${slot}-file) .button`));
+  await press(page, page.locator(`form:has(#${slot}-file) button.button`));
   // The page refreshes itself while the upload is inspected, which would drop the focus. One
   // selector checks both conditions, because neither element exists between two loads.
   await page.locator(`html:not(:has(meta[http-equiv=refresh])) #${slot} .file`).waitFor();
@@ -48,11 +48,12 @@ it("lets an officer nominate on a phone using only the keyboard, without JavaScr
   page.on("filechooser", () => undefined);
   await page.goto("/nominations");
   await press(page, page.locator("main a[href='/nominations/new']"));
-  await press(page, page.locator("a[href*='season=bang-khen-2022&award=MERIT_BCH']"));
-  await tabTo(page, page.locator("#who"));
+  await press(page, page.locator("a[href$='award=MERIT_BCH']"));
+  await tabTo(page, page.locator("#season"));
   await page.keyboard.press("Space");
   await press(page, page.locator("main form button"));
   const nomination = /\/nominations\/(n-\w+)/.exec(page.url())?.[1] ?? "";
+  await press(page, page.locator("#achievement-report p > a"));
 
   const next = () => press(page, page.locator("main form button").first());
   await type(page, page.locator("#about"), "Trồng và bán cà phê.");
@@ -68,7 +69,6 @@ it("lets an officer nominate on a phone using only the keyboard, without JavaScr
   await page.keyboard.press("Space");
   await next();
 
-  await press(page, page.locator("main .acts a.button").first());
   const [minutes] = readSampleDossier("htx-cong-bang-po-ko", "MERIT_BCH").filter(
     ({ slot }) => slot === "minutes",
   );
@@ -76,8 +76,7 @@ it("lets an officer nominate on a phone using only the keyboard, without JavaScr
     await uploadFile(page, paper);
     expect(new URL(page.url()).origin).toBe(stage.url);
   }
-  await page.goto(`/nominations/${nomination}`);
-  await press(page, page.locator(`main a.button[href='/nominations/${nomination}/submit']`));
+  await press(page, page.locator(`form[action='/nominations/${nomination}/details'] button`));
   await press(page, page.locator("form.confirm button, main form button").last());
   expect(await page.locator(".notice.done").count()).toBe(1);
   expect(await page.locator(".track [aria-current=step]").textContent()).toContain(

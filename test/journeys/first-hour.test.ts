@@ -134,7 +134,7 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
     const season = "thi-dua-thuong-xuyen-nam-2026";
     const start = await browser.open(`/nominations/new?season=${season}&award=MERIT_CHAIR`);
     const begun = await browser.send(start, postsTo("/nominations/new"), { who: "unit" });
-    const nomination = pathOf(begun).replace("/details", "");
+    const nomination = pathOf(begun);
     await browser.send(
       await browser.open(`${nomination}/details`),
       postsTo(`${nomination}/details`),

@@ -71,6 +71,7 @@ import { stubDeps } from "./stub-deps.ts";
 import { startEmbeddedStores, type DatabaseInterceptor } from "./embedded-stores.ts";
 import { sampleRegistry } from "./sample-registry.ts";
 import { fakeOutbox } from "./outbox.ts";
+import { filesInMemory } from "./officer-fixture.ts";
 import { keyPairSigner } from "./key-pair-signer.ts";
 import { withCurrentAddress } from "../../functions/adapters/ses/current-address.ts";
 
@@ -225,6 +226,7 @@ export const realStores = (clock: Clock) => {
     opinionEncryptor: transcriptionEncryptor,
     mode: "mock" as const,
     publicUrl: "https://suyton.example",
+    files: { createUploadForm: filesInMemory().createUploadForm },
   };
 };
 

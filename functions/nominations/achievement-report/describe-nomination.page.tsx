@@ -1,4 +1,4 @@
-import { shortAwardName, needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { isGeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -35,6 +35,8 @@ type Props = ReportFieldsProps & {
   readonly confirmedBy: string | undefined;
   readonly part: ReportPart;
   readonly parts: readonly ReportPart[];
+  /** The merit line is asked for in order to generate the letter. */
+  readonly leadsToReport: boolean;
   readonly registryAwards: RegistryAwardLines;
 };
 
@@ -47,8 +49,7 @@ export const DescribeNominationPage = (props: Props) => {
   const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
     slot === undefined || isGeneratedSlot(slot) ? [reason] : [],
   );
-  const isMeritOnly = needsOnlyMerit(nomination.award);
-  const step = isMeritOnly ? "" : `${messages.step(parts.indexOf(part) + 1, parts.length)} · `;
+  const step = part === "merit" ? "" : `${messages.step(parts.indexOf(part) + 1, parts.length)} · `;
   const action = routes.nominationDetails(nomination.id);
   return (
     <Layout title={title}>
@@ -56,9 +57,7 @@ export const DescribeNominationPage = (props: Props) => {
       <PageHead
         title={title}
         caption={`${step}${labelNominee(nomination.nominee)}, ${shortAwardName(nomination.award)[language]}`}
-        lead={
-          isMeritOnly && part === "text" ? meritMessages[language].onlyLead : messages.leads[part]
-        }
+        lead={part === "merit" ? undefined : messages.leads[part]}
       />
       <ReturnReasonsNotice reasons={reasons} />
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />
@@ -67,7 +66,8 @@ export const DescribeNominationPage = (props: Props) => {
       <Form form={form} action={action} draftChoices>
         <input type="hidden" name="part" value={part} />
         <input type="hidden" name="seen" value={props.seen} />
-        {part === "text" && <FormFields form={form} />}
+        {props.leadsToReport && <input type="hidden" name="next" value="report" />}
+        {(part === "text" || part === "merit") && <FormFields form={form} />}
         {part === "figures" && <ReportFigures {...props} />}
         {part === "awards" && (
           <>
@@ -81,7 +81,11 @@ export const DescribeNominationPage = (props: Props) => {
           </>
         )}
         <div class="acts">
-          <Button>{messages.save}</Button>
+          <Button>
+            {part === "merit" && !props.leadsToReport
+              ? meritMessages[language].saveAndCheck
+              : messages.save}
+          </Button>
           {part === "awards" && (
             <Button kind="secondary" name="prove" value="yes">
               {messages.addAward}

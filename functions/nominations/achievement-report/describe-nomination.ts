@@ -20,7 +20,9 @@ import { meritErrors } from "../dossier/view/merit.page.tsx";
 import { isValidMerit } from "./merit.rules.ts";
 import {
   confirmedDocuments,
+  emptyGeneratedSlots,
   findConfirmingHead,
+  hasOwnReport,
   hashReportContent,
   removeConfirmedDocuments,
 } from "../letters/report-documents.rules.ts";
@@ -95,10 +97,11 @@ const loadPartSpec = async (
   const outline = getReportOutline(award, nominee.kind, owner.kind);
   const figures = selectFiguresToAsk(outline, award, toLocalDate(clock.now()));
   const asked = { ...outline, figures };
-  const part = parseReportPart(
+  const named = parseReportPart(
     (method === "POST" ? form : query).get("part"),
     listReportParts(asked),
   );
+  const part = named === "text" && needsOnlyMerit(award) ? "merit" : named;
   return { outline: asked, year: season.year, part, language: pageContext.language };
 };
 
@@ -155,16 +158,18 @@ const savePart = async (
   }
   if (form.has("prove")) return seeOther(declaredAwardsPath(nomination));
   if (form.has("later")) return seeOther(`${routes.nomination(nomination.id)}?said=saved`);
-  if (needsOnlyMerit(nomination.award)) return seeOther(routes.nominationSubmit(nomination.id));
+  if (form.get("next") === "report") return seeOther(routes.nominationReport(nomination.id));
+  if (part === "merit" || needsOnlyMerit(nomination.award))
+    return seeOther(routes.nominationSubmit(nomination.id));
   const parts = listReportParts(outline);
   const next = (await hasNewDoubt(deps, nomination, changed.nomination, outline))
     ? part
     : parts[parts.indexOf(part) + 1];
-  return seeOther(
-    next === undefined
-      ? routes.nominationReport(nomination.id)
-      : `${routes.nominationDetails(nomination.id)}?part=${next}`,
-  );
+  if (next !== undefined)
+    return seeOther(`${routes.nominationDetails(nomination.id)}?part=${next}`);
+  const files = await listFilesIfAny(deps, changed.nomination);
+  const isComplete = hasOwnReport(files) && emptyGeneratedSlots(files).length === 0;
+  return seeOther((isComplete ? routes.nominationSubmit : routes.nominationReport)(nomination.id));
 };
 
 type FormState = Omit<SaveInput, "seat"> & {
@@ -175,7 +180,7 @@ type FormState = Omit<SaveInput, "seat"> & {
 
 const showForm = async (
   deps: DescribeDeps,
-  { pageContext, form, method }: SignedInRequest,
+  { pageContext, form, query, method }: SignedInRequest,
   { nomination, spec, input, errors = [], changes }: FormState,
 ) => {
   const { outline, year, part, language } = spec;
@@ -211,6 +216,7 @@ const showForm = async (
       outline,
       part,
       parts: listReportParts(outline),
+      leadsToReport: (form.get("next") ?? query.get("next")) === "report",
       answers,
       form: {
         ...editPartForm(spec, nomination),

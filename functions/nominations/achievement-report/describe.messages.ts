@@ -8,6 +8,7 @@ import { unprintableError } from "../../platform/messages/unprintable.messages.t
 export const describeMessages = defineMessages({
   vi: {
     parts: {
+      merit: "Câu thành tích",
       text: "Kể việc đã làm",
       figures: "Vài con số",
       awards: "Tên và khen thưởng đã có",
@@ -64,6 +65,7 @@ export const describeMessages = defineMessages({
   },
   en: {
     parts: {
+      merit: "Merit line",
       text: "What was done",
       figures: "A few figures",
       awards: "Name and earlier awards",

@@ -14,9 +14,10 @@ export const meritMessages = defineMessages({
     label: "Thành tích ghi trên quyết định",
     hint: (kind: keyof typeof examples, max: number) =>
       `Một câu, không quá ${max} ký tự, để người bỏ phiếu đọc và in trên quyết định, bằng khen. Ví dụ: ${examples[kind]}. Nếu để trống, quyết định ghi câu chung.`,
-    onlyLead: "Giấy khen chỉ cần một câu thành tích.",
-    requiredHint: (kind: keyof typeof examples, max: number) =>
-      `Một câu, không quá ${max} ký tự, để in trên quyết định và giấy khen. Ví dụ: ${examples[kind]}.`,
+    ask: "Thành tích nổi bật, trong một câu",
+    askHint: (max: number) =>
+      `Câu này được in trong quyết định, tối đa ${max} ký tự. Không cần chép lại báo cáo.`,
+    saveAndCheck: "Lưu và xem lại hồ sơ",
     tooLong: (max: number, length: number) =>
       `Câu thành tích dài ${length} ký tự. Xin rút gọn còn không quá ${max} ký tự.`,
   },
@@ -24,9 +25,10 @@ export const meritMessages = defineMessages({
     label: "Merit to print on the decision",
     hint: (kind: keyof typeof examples, max: number) =>
       `One sentence in Vietnamese, of up to ${max} characters. Voters read it, and it is printed on the decision and the certificate. Examples: ${examples[kind]}. If it is empty, the standard citation is printed.`,
-    onlyLead: "A letter of commendation needs only one line of merit.",
-    requiredHint: (kind: keyof typeof examples, max: number) =>
-      `One sentence in Vietnamese, of up to ${max} characters, for the decision and the certificate. Examples: ${examples[kind]}.`,
+    ask: "The main achievement, in one sentence",
+    askHint: (max) =>
+      `The decision prints it, so write it in Vietnamese, in up to ${max} characters. There is no need to copy the report.`,
+    saveAndCheck: "Save and check the dossier",
     tooLong: (max: number, length: number) =>
       `The merit line has ${length} characters. Shorten it to ${max} or fewer.`,
   },

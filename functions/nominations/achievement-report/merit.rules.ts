@@ -1,4 +1,5 @@
 import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import { isPrintable } from "../../../schemas/values/printable.ts";
 
@@ -17,6 +18,13 @@ export const isMeritTooLong = (merit: string): boolean => merit.length > maxMeri
 /** Checks that a merit line is short enough and can be printed. */
 export const isValidMerit = (merit: string): boolean =>
   !isMeritTooLong(merit) && isPrintable(merit);
+
+/** Checks whether nothing but the merit line has been written about the achievements. */
+export const hasOnlyMeritLine = ({
+  achievements,
+  merit,
+}: Pick<Nomination, "achievements" | "merit">): boolean =>
+  achievements === "" || achievements === merit;
 
 /** Sets a record's merit line, or removes it if `merit` is empty. */
 export const withMerit = <Holder extends { readonly merit?: string | undefined }>(

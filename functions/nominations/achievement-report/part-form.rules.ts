@@ -20,7 +20,7 @@ import { reportNumberField } from "../../platform/pure/number-input.ts";
 import { detailFieldLabel, dossierMessages } from "../dossier/dossier.messages.ts";
 import { getNominationDetails } from "../dossier/editing.rules.ts";
 import { meritMessages } from "./merit.messages.ts";
-import { isValidMerit, normaliseMerit } from "./merit.rules.ts";
+import { hasOnlyMeritLine, isValidMerit, normaliseMerit } from "./merit.rules.ts";
 import { describeMessages } from "./describe.messages.ts";
 import { type DetailError, maxDetailChars, parseDetailsForm } from "./details.rules.ts";
 import type { ReportPart } from "./parts.rules.ts";
@@ -53,19 +53,27 @@ export const getStoredInput = (nomination: Nomination, year: number): ReportInpu
   merit: nomination.merit ?? "",
 });
 
-const fieldsOf = (
-  { outline, year, part, language }: PartSpec,
-  { nominee, award }: Nomination,
-): Fields => {
+const meritField = (language: Language) => {
+  const { ask, askHint } = meritMessages[language];
+  return field.prose({
+    label: ask,
+    hint: askHint(maxMeritChars),
+    maxChars: maxMeritChars,
+    rows: 3,
+  });
+};
+
+/** The form of the part `merit`, for a page that does not load the report's outline. */
+export const editMeritForm = (language: Language, { merit = "" }: Nomination) =>
+  defineForm(language, { merit: meritField(language) }).edit({ merit });
+
+const fieldsOf = ({ outline, year, part, language }: PartSpec, { nominee }: Nomination): Fields => {
   const messages = describeMessages[language];
   const labels = dossierMessages[language].fields;
   switch (part) {
+    case "merit":
+      return { merit: meritField(language) };
     case "text":
-      if (needsOnlyMerit(award)) {
-        const { label, requiredHint } = meritMessages[language];
-        const hint = requiredHint(nominee.kind, maxMeritChars);
-        return { merit: field.prose({ label, hint, maxChars: maxMeritChars, rows: 3 }) };
-      }
       return {
         ...Object.fromEntries(
           outline.questions.map(({ key, ask, help, required }) => {
@@ -148,17 +156,21 @@ export type PostedPart = ReportInput & {
 /** Reads a posted part. Unlike other forms it may be incomplete, so that it can be saved for later. */
 export const parsePart = (
   form: URLSearchParams,
-  { outline, year }: PartSpec,
+  { outline, year, part }: PartSpec,
   nomination: Nomination,
 ): PostedPart => {
   const stored = getStoredInput(nomination, year);
-  const answers = parseReportForm(form, outline, stored.answers);
+  const merit = normaliseMerit(form.get("merit") ?? stored.merit);
+  const answers = parseReportForm(
+    form,
+    outline,
+    part === "merit" && isValidMerit(merit) ? withMeritAsAnswer(stored, merit) : stored.answers,
+  );
   const report = dropAmbiguousFigures(outline, answers, stored.answers);
   const composed = new URLSearchParams(form);
   composed.set("achievements", composeAchievements(outline, report));
   const earlier = parseEarlierAwards(form);
   if (earlier !== undefined) composed.set("earlierAwards", earlier);
-  const merit = normaliseMerit(form.get("merit") ?? stored.merit);
   if (needsOnlyMerit(nomination.award))
     composed.set("achievements", isValidMerit(merit) ? merit : stored.merit);
   const { formInput, errors } = parseDetailsForm(composed, stored.formInput);
@@ -167,6 +179,14 @@ export const parsePart = (
     ({ field: name, kind }) => kind !== "unprintable" || name !== "achievements",
   );
   return { formInput, errors: ownErrors, answers, report, merit };
+};
+
+/** The merit line stands for the achievements until something else is written there. */
+const withMeritAsAnswer = (stored: ReportInput, merit: string): AchievementReportInput => {
+  const { texts } = stored.answers;
+  return hasOnlyMeritLine({ achievements: texts["achievements"] ?? "", merit: stored.merit })
+    ? { ...stored.answers, texts: { ...texts, achievements: merit } }
+    : stored.answers;
 };
 
 /**

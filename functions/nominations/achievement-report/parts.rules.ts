@@ -5,7 +5,8 @@ import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
 
-export type ReportPart = "text" | "figures" | "awards";
+/** `merit` is the merit line alone, which replaces the questionnaire if no report is generated. */
+export type ReportPart = "text" | "figures" | "awards" | "merit";
 
 const allParts: readonly ReportPart[] = ["text", "figures", "awards"];
 
@@ -15,7 +16,10 @@ export const listReportParts = ({ figures }: ReportOutline): readonly ReportPart
 
 /** Parses a report part name from a URL or form, defaulting to the first part. */
 export const parseReportPart = (name: string | null, parts: readonly ReportPart[]): ReportPart =>
-  parts.find((part) => part === name) ?? "text";
+  name === "merit" ? name : (parts.find((part) => part === name) ?? "text");
+
+export const meritEditPath = (nominationId: string): string =>
+  `${routes.nominationDetails(nominationId)}?part=merit`;
 
 /** Returns the URL at which a nomination's text field is edited. */
 export const detailFieldUrl = (nominationId: string, field: DetailField): string =>
@@ -33,6 +37,7 @@ export const serializeReportPart = (
   canonicalJson(
     {
       text: merit === "" ? texts : { texts, merit },
+      merit,
       figures,
       awards: { nomineeName, position, earlierAwards },
     }[part],

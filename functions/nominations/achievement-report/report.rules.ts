@@ -137,9 +137,9 @@ export type MissingAnswer = {
   readonly label: Bilingual;
 };
 
-/** Returns the path, relative to the nomination's page, where a missing answer is entered. */
+/** Returns the path where a missing answer is entered. The merit line's form otherwise leads to the final check. */
 export const missingAnswerPath = (id: string, { part, key }: MissingAnswer): string =>
-  `${routes.nominationDetails(id)}?part=${part}#${key}`;
+  `${routes.nominationDetails(id)}?part=${part}${part === "merit" ? "&next=report" : ""}#${key}`;
 
 /** Returns the required questions and figures of a report that are unanswered. */
 export const findMissingAnswers = (

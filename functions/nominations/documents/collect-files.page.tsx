@@ -1,3 +1,4 @@
+import type { Child } from "hono/jsx";
 import { isGeneratedSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
@@ -35,8 +36,8 @@ type Props = {
   readonly slots: readonly SlotEntry[];
   readonly forms: readonly SlotUploadForm[];
   readonly uploadStatus: UploadStatus | undefined;
-  /** URL to reload shortly, while a file is being checked. */
-  readonly refresh?: string;
+  /** Set while a file is being checked. */
+  readonly refresh: { readonly seconds: number; readonly to: string } | undefined;
   readonly removed: boolean;
 };
 
@@ -53,11 +54,7 @@ export const CollectFilesPage = (props: Props) => {
   ).length;
   const pending = uploadStatus !== undefined && uploadStatus.outcome !== "received";
   return (
-    <Layout
-      title={messages.title}
-      script="upload"
-      {...(refresh !== undefined && { refresh: { seconds: 2, to: refresh } })}
-    >
+    <Layout title={messages.title} script="upload" {...(refresh && { refresh })}>
       <UploadStatusNotice uploadStatus={uploadStatus} />
       {removed && <Notice kind="done" title={messages.removed} />}
       <PageHead title={messages.title} caption={pageInfo.over} lead={pageInfo.lead} />
@@ -99,14 +96,7 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
     uploadStatus?.outcome === "checking" || entry.byScale || confirmed !== undefined;
   const slotForms = hideForms ? undefined : forms.filter((form) => form.slot === slot);
   return (
-    <section class="slot-of-dossier" id={slot} aria-labelledby={`${slot}-title`}>
-      <div class="slot-head">
-        <h2 id={`${slot}-title`}>{slots[slot][language]}</h2>
-        <EntryTag
-          state={entry.state}
-          checking={uploadStatus?.outcome === "checking" && uploadStatus.slot === slot}
-        />
-      </div>
+    <SlotCard entry={entry} uploadStatus={uploadStatus}>
       <SlotFiles uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />
       {isGeneratedSlot(slot) && files.length === 0 && pageInfo.report !== undefined && (
         <p>
@@ -127,9 +117,27 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
         </p>
       )}
       {slotForms && <SlotUploads uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />}
-    </section>
+    </SlotCard>
   );
 };
+
+type SlotCardProps = Pick<Props, "uploadStatus"> & {
+  readonly entry: SlotEntry;
+  readonly children?: Child;
+};
+
+export const SlotCard = ({ entry: { slot, state }, uploadStatus, children }: SlotCardProps) => (
+  <section class="slot-of-dossier" id={slot} aria-labelledby={`${slot}-title`}>
+    <div class="slot-head">
+      <h2 id={`${slot}-title`}>{slots[slot][usePageContext().language]}</h2>
+      <EntryTag
+        state={state}
+        checking={uploadStatus?.outcome === "checking" && uploadStatus.slot === slot}
+      />
+    </div>
+    {children}
+  </section>
+);
 
 const shapes: Readonly<Record<ChecklistEntryState, IconName>> = {
   done: "tick",
@@ -160,7 +168,7 @@ type UploadStatusNoticeProps = {
 };
 
 /** Renders the status of the latest upload. The reason for a refusal is shown at its slot. */
-const UploadStatusNotice = ({ uploadStatus }: UploadStatusNoticeProps) => {
+export const UploadStatusNotice = ({ uploadStatus }: UploadStatusNoticeProps) => {
   const { language } = usePageContext();
   const messages = filesMessages[language];
   switch (uploadStatus?.outcome) {

@@ -14,6 +14,7 @@ import { changeDraft, listFilesIfAny } from "../dossier/change-draft.ts";
 import { buildSlotEntries } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
+import { generationPath } from "../letters/report-documents.rules.ts";
 import { reportStatusHint } from "../letters/report.messages.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
@@ -49,7 +50,7 @@ export async function collectFiles(
 
 const applyEdit = async (
   { nominations, clock }: Pick<Deps, "clock" | "nominations">,
-  { form }: SignedInRequest,
+  { form, query }: SignedInRequest,
   { id }: Nomination,
   seat: PersonRole,
 ): Promise<Reply> => {
@@ -67,6 +68,7 @@ const applyEdit = async (
       events: [{ kind, at, actor: actorFromSeat(seat), facts }],
     };
   });
+  if (query.get("from") === "draft") return seeOther(routes.nomination(id));
   return seeOther(`${routes.nominationFiles(id)}${fileEditRedirectSuffix(form, files)}`);
 };
 
@@ -91,7 +93,7 @@ const showFiles = async (
       scoresUrl: routes.nominationScores(nomination.id),
       back: { href: routes.nomination(nomination.id), label: filesMessages[language].done },
       report: {
-        href: routes.nominationReport(nomination.id),
+        href: generationPath(nomination, files),
         label: reportStatusHint(nomination, language),
       },
     },

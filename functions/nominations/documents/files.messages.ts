@@ -5,14 +5,13 @@ export const filesMessages = defineMessages({
   vi: {
     title: "Giấy tờ của hồ sơ",
     lead: "Ảnh chụp rõ, PDF hoặc Word (.docx) đều được, mỗi tệp tối đa 20 MB. Giấy có nhiều trang thì gửi đủ các trang, tối đa 20 tệp. Gửi xong tệp nào, tệp đó được lưu ngay.",
-    choose: (slot: string) => `Chọn tệp: ${slot}`,
     send: "Gửi tệp",
     replace: "Gửi tệp khác thay tệp này",
     replaceOne: "Thay",
     replaceAll: "Thay toàn bộ bằng bản mới",
     replaceAllHint: (count: number) =>
       `Bản mới sẽ thay ${count} tệp ở trên. Nếu chỉ thiếu trang, hãy chọn “Gửi thêm trang”.`,
-    chooseReplacement: (name: string) => `Chọn tệp thay cho: ${name}`,
+    chooseReplacement: "Chọn tệp thay thế",
     addPage: "Gửi thêm trang",
     pageOf: (number: number, count: number) => `Trang ${number}/${count}`,
     fileOf: (number: number, count: number) => `Tệp ${number}/${count}`,
@@ -48,14 +47,13 @@ export const filesMessages = defineMessages({
   en: {
     title: "Documents in the dossier",
     lead: "A clear photograph, PDF or Word file (.docx) will do, up to 20 MB each. If a document has several pages, send them all, in up to 20 files. Files are saved as soon as you send them.",
-    choose: (slot: string) => `Choose a file: ${slot}`,
     send: "Send the file",
     replace: "Send another file in its place",
     replaceOne: "Replace",
     replaceAll: "Replace the whole document",
     replaceAllHint: (count) =>
       `The new version replaces ${count === 1 ? "the file" : `the ${count} files`} above. If only a page is missing, choose “Add pages”.`,
-    chooseReplacement: (name) => `Choose a replacement for: ${name}`,
+    chooseReplacement: "Choose a replacement",
     addPage: "Add pages",
     pageOf: (number, count) => `Page ${number} of ${count}`,
     fileOf: (number, count) => `File ${number} of ${count}`,

@@ -12,31 +12,40 @@ import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 type UploadTarget = {
   /** Id of the nomination or people list that the uploads belong to. */
   readonly id: Id;
-  readonly pageInfo: UploadPageInfo;
+  /** The page to which the browser returns after an upload. */
+  readonly returnPath: string;
   readonly files: readonly DossierFile[];
   readonly slots: readonly SlotEntry[];
 };
 
-/**
- * Renders the upload page with signed forms, and makes it poll while an upload is being checked.
- */
 export async function showUploadPage(
   deps: Pick<Deps, "files" | "publicUrl">,
   { pageContext, query }: SignedInRequest,
-  uploadTarget: UploadTarget,
+  { pageInfo, ...target }: Omit<UploadTarget, "returnPath"> & { readonly pageInfo: UploadPageInfo },
 ): Promise<Reply> {
-  const { pageInfo, files, slots } = uploadTarget;
-  const uploadStatus = getUploadStatus(query, files);
   return htmlReply(pageContext, CollectFilesPage, {
+    ...(await prepareUploads(deps, query, { ...target, returnPath: pageInfo.uploadUrl })),
     pageInfo,
-    slots,
-    uploadStatus,
-    forms: await signUploadForms(deps, uploadTarget, query.get("replace")),
-    ...(uploadStatus?.outcome === "checking" && {
-      refresh: `${pageInfo.uploadUrl}?${uploadStatus.nextQuery}`,
-    }),
+    slots: target.slots,
     removed: query.get("said") === "removed",
   });
+}
+
+/** Signs a page's upload forms, and makes it poll while an upload is being checked. */
+export async function prepareUploads(
+  deps: Pick<Deps, "files" | "publicUrl">,
+  query: URLSearchParams,
+  target: UploadTarget,
+) {
+  const uploadStatus = getUploadStatus(query, target.files);
+  return {
+    uploadStatus,
+    forms: await signUploadForms(deps, target, query.get("replace")),
+    refresh:
+      uploadStatus?.outcome === "checking"
+        ? { seconds: 2, to: `${target.returnPath}?${uploadStatus.nextQuery}` }
+        : undefined,
+  };
 }
 
 /**
@@ -46,13 +55,13 @@ export async function showUploadPage(
  */
 const signUploadForms = (
   deps: Pick<Deps, "files" | "publicUrl">,
-  { id, pageInfo, files, slots }: UploadTarget,
+  { id, returnPath, files, slots }: UploadTarget,
   toReplace: string | null,
 ): Promise<SlotUploadForm[]> =>
   Promise.all(
     slots.flatMap((entry) => {
       const { slot } = entry;
-      const returnTo = `${deps.publicUrl}${pageInfo.uploadUrl}?${uploadReturnQuery(slot, files)}`;
+      const returnTo = `${deps.publicUrl}${returnPath}?${uploadReturnQuery(slot, files)}`;
       return [replacementTarget(entry, toReplace) ?? [], undefined]
         .flat()
         .map((replaces) => ({

@@ -1,4 +1,5 @@
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -39,13 +40,20 @@ export const SlotFiles = (props: Props) => {
   );
 };
 
+export const formatFilePosition = (entry: SlotEntry, file: AcceptedFile, language: Language) => {
+  const { files, several } = entry;
+  const { pageOf, fileOf } = filesMessages[language];
+  const isPage = !several && files.every(({ mediaType }) => mediaType.startsWith("image/"));
+  return files.length > 1
+    ? (isPage ? pageOf : fileOf)(files.indexOf(file) + 1, files.length)
+    : undefined;
+};
+
 const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: AcceptedFile }) => {
   const { language } = usePageContext();
   const messages = filesMessages[language];
   const count = entry.files.length;
   const number = entry.files.indexOf(file) + 1;
-  const isPage =
-    !entry.several && entry.files.every(({ mediaType }) => mediaType.startsWith("image/"));
   const replacement = forms?.find(({ replaces }) => replaces === file.id);
   const row = { uploadUrl, file };
   return (
@@ -53,7 +61,7 @@ const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: Acc
       id={file.id}
       name={file.name}
       href={`${uploadUrl}/${file.id}`}
-      slot={count > 1 ? (isPage ? messages.pageOf : messages.fileOf)(number, count) : undefined}
+      slot={formatFilePosition(entry, file, language)}
       bytes={file.size}
       pages={file.pages ?? undefined}
       thumbnail={file.thumbnail ?? photoAsThumbnail(file, uploadUrl)}
@@ -81,7 +89,8 @@ const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: Acc
       {replacement && (
         <UploadForm
           name="replacement"
-          label={messages.chooseReplacement(file.name)}
+          label={file.name}
+          chooseLabel={messages.chooseReplacement}
           form={replacement.form}
           submitLabel={messages.replace}
         />
@@ -124,7 +133,10 @@ type FileActionProps = {
   readonly file: { readonly id: string; readonly name: string };
 };
 
-const RefusalNotice = ({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) => {
+export const RefusalNotice = ({
+  file,
+  ...props
+}: FileActionProps & { readonly file: RefusedFile }) => {
   const { language } = usePageContext();
   const { why, next } = describeFileRefusal(file.reason, language, file.details);
   return (

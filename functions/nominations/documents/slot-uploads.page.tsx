@@ -4,6 +4,7 @@ import {
   type PresignedUploadForm,
   UploadForm,
 } from "../../platform/components/forms/upload-form.tsx";
+import type { ButtonKind } from "../../platform/components/forms/button.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { filesMessages } from "./files.messages.ts";
@@ -38,7 +39,8 @@ export const SlotUploads = (props: Props) => {
           <p class="hint">{messages.replaceAllHint(files.length)}</p>
           <SlotUpload
             name={`${slot}-all`}
-            label={messages.chooseReplacement(slots[slot][language])}
+            label={slots[slot][language]}
+            chooseLabel={messages.replaceAll}
             target={replace}
             submitLabel={messages.replaceAll}
           />
@@ -80,7 +82,8 @@ const AddFiles = ({ entry, forms, collapsed }: Props & { readonly collapsed: boo
   const form = (
     <SlotUpload
       name={slot}
-      label={messages.choose(slots[slot][language])}
+      label={slots[slot][language]}
+      chooseLabel={files.length === 0 ? undefined : add}
       target={target}
       submitLabel={files.length === 0 ? messages.send : add}
     />
@@ -98,11 +101,13 @@ const AddFiles = ({ entry, forms, collapsed }: Props & { readonly collapsed: boo
 type SlotUploadProps = {
   readonly name: string;
   readonly label: string;
+  readonly chooseLabel?: string | undefined;
+  readonly kind?: ButtonKind;
   readonly target: SlotUploadForm;
   readonly submitLabel: string;
 };
 
-const SlotUpload = ({ target, ...props }: SlotUploadProps) => {
+export const SlotUpload = ({ target, ...props }: SlotUploadProps) => {
   const { language } = usePageContext();
   const several = {
     max: target.capacity,

@@ -10,6 +10,8 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
+import { meritEditPath } from "../achievement-report/parts.rules.ts";
 import { type DetailField, getNominationDetails } from "./editing.rules.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 
@@ -58,15 +60,22 @@ export type DossierGap =
 
 /** Returns the path of the page where a document slot is filled. */
 export const slotEditPath = (
-  id: string,
+  { id, state: dossierState }: Pick<Nomination, "id" | "state">,
   { slot, byScale, files: [file] = [], state }: Pick<SlotEntry, "slot"> & Partial<SlotEntry>,
 ): string => {
   if (byScale === true) return routes.nominationScores(id);
+  if (!file && dossierState === "draft") return `${routes.nomination(id)}#${slot}`;
   // Generated documents come from the text, unless the unit uploaded its own file.
   if (!isGeneratedSlot(slot) || (file && !file.confirmed))
     return `${routes.nominationFiles(id)}#${slot}`;
   return file && state === "fix" ? routes.nominationDetails(id) : routes.nominationReport(id);
 };
+
+/** Returns the path at which the achievements are edited: the merit line's if it is all there is. */
+export const textEditPath = (nomination: Nomination): string =>
+  hasOnlyMeritLine(nomination)
+    ? meritEditPath(nomination.id)
+    : routes.nominationDetails(nomination.id);
 
 /**
  * `textEditedAt`: when the text was last edited, according to the events. `scale`: the cluster's
@@ -125,6 +134,15 @@ export const buildSlotEntries = (
       return byScale ? toScoredEntry(owner, entry) : entry;
     });
 };
+
+/** Checks whether a point of a return still waits for its correction. */
+export const isOpenPoint = (
+  { textReasons, slots }: Checklist,
+  { slot }: Nomination["returnReasons"][number],
+): boolean =>
+  slot === undefined
+    ? textReasons.length > 0
+    : slots.some((entry) => entry.slot === slot && entry.reasons.length > 0);
 
 /** Counts the required document slots that are still empty. */
 export const countMissingDocuments = (entries: readonly SlotEntry[]): number =>

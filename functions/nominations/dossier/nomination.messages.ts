@@ -9,9 +9,6 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 export const nominationMessages = defineMessages({
   vi: {
     prepare: "Chuẩn bị hồ sơ",
-    draftTitle: "Hồ sơ đang ở chỗ ông/bà, chưa gửi cho ai",
-    draftLead: (closes: string) =>
-      `Làm xong các mục dưới đây rồi nộp, hạn chót ${closes}. Mọi thứ đã điền và đã gửi đều được lưu.`,
     returnedTitle: "Hồ sơ được trả lại để bổ sung",
     returnedLead: (stage: string) => `Sửa xong và nộp lại, hồ sơ về thẳng bước: ${stage}.`,
     movingTo: (place: string) => `Hồ sơ đã nộp và đang được chuyển tới ${place}.`,
@@ -42,12 +39,10 @@ export const nominationMessages = defineMessages({
     seeDecision: (number: string) => `Xem quyết định số ${number}`,
     returnNotice: "Xem Thông báo trả hồ sơ (PDF)",
     certificate: "Tải bản in để trao tặng (PDF, khổ A4 ngang)",
-    toDo: "Việc cần làm",
     complete: "Hồ sơ đã đủ, có thể nộp",
     completeNext: "Bước sau cho ông/bà xem lại tất cả trước khi gửi đi.",
     gaps: (count: number) => `Còn thiếu ${count} mục`,
     continue: "Làm tiếp",
-    submit: "Xem lại và nộp hồ sơ",
     answer: "Xem lại và nộp lại hồ sơ",
     notYet: "Chưa đủ để nộp",
     mendFirst: "Sửa xong rồi nộp lại",
@@ -115,9 +110,6 @@ export const nominationMessages = defineMessages({
   },
   en: {
     prepare: "Preparing the dossier",
-    draftTitle: "The dossier is with you and has not been submitted",
-    draftLead: (closes: string) =>
-      `Finish the items below and submit it by ${closes}. What you have entered and uploaded is saved.`,
     returnedTitle: "The dossier was returned for completion",
     returnedLead: (stage: string) =>
       `Once corrected and submitted again, it goes straight back to: ${stage}.`,
@@ -150,12 +142,10 @@ export const nominationMessages = defineMessages({
     seeDecision: (number: string) => `See decision ${number}`,
     returnNotice: "See the return notice (PDF)",
     certificate: "Download the certificate to print (PDF, A4 landscape)",
-    toDo: "What to do",
     complete: "The dossier is complete and can be submitted",
     completeNext: "You can review everything on the next page before it is submitted.",
     gaps: (count: number) => `${count} ${count === 1 ? "part is" : "parts are"} missing`,
     continue: "Continue",
-    submit: "Check and submit",
     answer: "Check and submit again",
     notYet: "Not complete yet",
     mendFirst: "Correct it first, then submit",

@@ -10,11 +10,15 @@ import type { NominationObstacle } from "./eligibility.rules.ts";
 export const startMessages = defineMessages({
   vi: {
     title: "Đề nghị khen thưởng mới",
-    lead: "Chọn hình thức khen thưởng. Sau đó chỉ cần điền tên; mọi thứ được lưu lại, làm tiếp lúc nào cũng được.",
+    nationalGrantor: "Liên minh HTX Việt Nam xét tặng",
+    lead: (day: string) => `Tiêu chuẩn chính ghi dưới mỗi hình thức. Hạn gần nhất: ${day}.`,
+    otherGrantors: "Khen thưởng của tỉnh, Nhà nước",
+    otherOffers: (count: number, day: string) => `${count} hình thức. Hạn gần nhất: ${day}`,
+    season: "Đợt xét",
+    seasonMissing: "Chọn đợt xét",
     openUntil: (day: string) => `Nhận hồ sơ đến hết ${day}`,
-    grantedBy: (grantor: string) => `${grantor} xét tặng`,
     grantedByOthers: "Danh hiệu do hợp tác xã tự xét tặng",
-    notNow: "Các đợt chưa nhận hoặc không còn nhận hồ sơ",
+    notNow: "Các đợt hiện chưa nhận hồ sơ",
     hindered: "Đơn vị của ông/bà không đề nghị khen thưởng được nữa",
     unpledged: (year: number) => `Chưa đăng ký thi đua năm ${year}`,
     register: "Đăng ký thi đua",
@@ -23,9 +27,9 @@ export const startMessages = defineMessages({
     noneNext:
       "Khi có đợt mới, Liên minh HTX tỉnh sẽ thông báo. Hồ sơ cũ của ông/bà vẫn còn trong danh sách.",
     forKinds: {
-      collective: "Dành cho tập thể",
-      individual: "Dành cho cá nhân",
-      both: "Dành cho tập thể hoặc cá nhân",
+      collective: "Cho tập thể",
+      individual: "Cho cá nhân",
+      both: "Cho tập thể hoặc cá nhân",
     },
     nomineeTitle: "Đề nghị cho ai?",
     nomineeLead: "Sau bước này hồ sơ được tạo và lưu lại ngay. Chưa gửi cho ai cả.",
@@ -55,10 +59,7 @@ export const startMessages = defineMessages({
       "Một người trùng họ tên đã ghi chức vụ này. Nếu là người khác, hãy ghi rõ hơn, ví dụ thêm tổ hoặc năm sinh; nếu là người đó, hãy bỏ đánh dấu “Đây là người khác”",
     organisation: "Ông/bà đề nghị thay mặt",
     papers: "Giấy tờ cần có",
-    drawn:
-      "Báo cáo thành tích và tờ trình do hệ thống soạn từ vài câu trả lời của ông/bà; người đứng đầu đơn vị chỉ cần xác nhận.",
-    stateForm:
-      "Nếu đã có báo cáo thành tích theo mẫu của Nhà nước, ông/bà tải tệp ấy lên thay cho bản hệ thống soạn.",
+    drawn: "Chưa có báo cáo thành tích, tờ trình thì hệ thống soạn giúp.",
     meritOnly: "Không cần giấy tờ. Ở bước sau, ông/bà chỉ ghi một câu thành tích.",
     scored: (group: string) => `Điểm thì ông/bà ghi ngay trên trang, theo thang của ${group}.`,
     papersHint:
@@ -75,9 +76,14 @@ export const startMessages = defineMessages({
   },
   en: {
     title: "New nomination",
-    lead: "Choose an award. After that only a name is needed; everything is saved, and you can continue at any time.",
+    nationalGrantor: "Granted by the Vietnam Cooperative Alliance",
+    lead: (day) => `The main conditions are below each award. The next deadline is ${day}.`,
+    otherGrantors: "Provincial and State awards",
+    otherOffers: (count, day) =>
+      `${count} ${count === 1 ? "award" : "awards"}. Next deadline: ${day}`,
+    season: "Season",
+    seasonMissing: "Choose the season",
     openUntil: (day: string) => `Accepts nominations until the end of ${day}`,
-    grantedBy: (grantor: string) => `Granted by the ${grantor}`,
     grantedByOthers: "Titles that the cooperative grants itself",
     notNow: "Seasons not accepting nominations now",
     hindered: "Your organisation can no longer nominate",
@@ -121,10 +127,7 @@ export const startMessages = defineMessages({
       "A person of this name already has this position. For another person, add a team or year of birth; for the same person, untick “This is another person”",
     organisation: "You nominate on behalf of",
     papers: "Documents needed",
-    drawn:
-      "The achievement report and submission letter are generated from your answers to a few questions; the head of the unit only confirms them.",
-    stateForm:
-      "If you have the achievement report on the State’s own form, upload that file instead of the generated one.",
+    drawn: "If you have no achievement report or submission letter, they can be generated.",
     meritOnly: "No documents are needed. The next step asks only for one line of merit.",
     scored: (group) => `Points are entered online, using the ${group}’s criteria.`,
     papersHint:

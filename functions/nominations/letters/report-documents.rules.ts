@@ -18,10 +18,14 @@ import {
   formatFigureChange,
   type MissingAnswer,
   findMissingAnswers,
+  missingAnswerPath,
 } from "../achievement-report/report.rules.ts";
 import { formatFigure } from "../../platform/pure/number-input.ts";
 import { parseReportedFigures } from "../achievement-report/reported-figures.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
+import { meritMessages } from "../achievement-report/merit.messages.ts";
+import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
 import { letterMessages } from "./letter.messages.ts";
 import {
@@ -40,9 +44,42 @@ const messages = letterMessages.report;
 const outlineFor = ({ nomination, owner }: Pick<SubmissionDocumentInput, "nomination" | "owner">) =>
   getReportOutline(nomination.award, nomination.nominee.kind, owner.kind);
 
-/** Returns the required fields that the achievement report still lacks, and those it cannot print. */
+/** Checks whether the unit uploaded its own achievement report, which replaces the questionnaire. */
+export const hasOwnReport = (files: readonly DossierFile[]): boolean =>
+  files.some(
+    (file) =>
+      file.slot === "achievement-report" &&
+      file.state === "accepted" &&
+      !file.removed &&
+      !file.confirmed,
+  );
+
+/** Returns the documents that the head of the unit reads and confirms. */
+export const listDocumentsToConfirm = (files: readonly DossierFile[]): readonly GeneratedSlot[] =>
+  hasOwnReport(files) ? ["submission-letter"] : generatedSlots;
+
+/** Returns where an officer continues who wants the report or the letter generated. */
+export function generationPath(nomination: Nomination, files: readonly DossierFile[]): string {
+  const { id, head, achievements } = nomination;
+  if (head) return routes.nominationReport(id);
+  if (hasOwnReport(files))
+    return achievements === "" ? missingAnswerPath(id, meritAnswer) : routes.nominationReport(id);
+  return hasOnlyMeritLine(nomination) ? routes.nominationDetails(id) : routes.nominationReport(id);
+}
+
+const meritAnswer: MissingAnswer = {
+  part: "merit",
+  key: "merit",
+  label: { vi: meritMessages.vi.ask, en: meritMessages.en.ask },
+};
+
+/**
+ * Returns the required fields that the generated documents still lack, and those they cannot print.
+ * Beside the unit's own report, the letter needs only the merit line.
+ */
 export const findMissingReportFields = (
   facts: Pick<SubmissionDocumentInput, "nomination" | "owner" | "season">,
+  files: readonly DossierFile[],
 ): readonly MissingAnswer[] => {
   const { nomination, season } = facts;
   const { kind, position = "" } = nomination.nominee;
@@ -51,7 +88,11 @@ export const findMissingReportFields = (
     ...(kind === "individual" && position === ""
       ? [{ part: "awards", key: "position", label: positionLabel } as const]
       : []),
-    ...findMissingAnswers(outline, answers),
+    ...(hasOwnReport(files)
+      ? nomination.achievements === ""
+        ? [meritAnswer]
+        : []
+      : findMissingAnswers(outline, answers)),
     ...[
       ...listAnsweredQuestions(outline, answers).map(
         ({ question: { key, ask }, text }) => ({ part: "text", key, label: ask, text }) as const,

@@ -12,7 +12,7 @@ export const reportMessages = defineMessages({
     reopenedTitle: "Cần xác nhận lại",
     reopened: "Nội dung đã sửa sau khi được xác nhận, nên hai giấy tờ cũ đã được bỏ ra khỏi hồ sơ.",
     missingTitle: "Còn vài chỗ chưa trả lời",
-    missing: "Những gì đã điền vẫn được lưu. Trả lời xong, hai giấy tờ tự có.",
+    missing: "Những gì đã điền vẫn được lưu. Trả lời xong, giấy tờ tự có.",
     fill: "Trả lời tiếp",
     scoreTitle: "Còn phải tự chấm điểm",
     score: "Bảng tự chấm điểm nằm trong báo cáo, để người đứng đầu xác nhận tất cả một lần.",
@@ -23,7 +23,7 @@ export const reportMessages = defineMessages({
     name: "Họ và tên người đứng đầu",
     email: "Địa chỉ thư điện tử của người ấy",
     emailHint: "Ví dụ: giamdoc@htxpoko.vn. Người ấy không cần tài khoản.",
-    act: "Hoàn tất hai giấy tờ",
+    act: "Hoàn tất giấy tờ",
     errors: {
       who: "Chọn ai đứng đầu đơn vị",
       name: "Điền họ và tên. Ví dụ: Nguyễn Văn An",
@@ -34,7 +34,7 @@ export const reportMessages = defineMessages({
     },
     askedTitle: (name: string) => `Đang chờ ${name} xác nhận`,
     asked: (email: string) =>
-      `Thư đã được gửi tới ${email}. Khi người ấy xác nhận, hai giấy tờ tự vào hồ sơ và ông/bà được báo. Trong lúc chờ, ông/bà làm tiếp các mục khác được.`,
+      `Thư đã được gửi tới ${email}. Khi người ấy xác nhận, giấy tờ tự vào hồ sơ và ông/bà được báo. Trong lúc chờ, ông/bà làm tiếp các mục khác được.`,
     bouncedTitle: (email: string) => `Thư gửi tới ${email} không tới nơi`,
     bounced: "Xin kiểm tra địa chỉ dưới đây rồi gửi lại.",
     doneTitle: "Hai giấy tờ đã có trong hồ sơ",
@@ -55,12 +55,12 @@ export const reportMessages = defineMessages({
       "submission-letter": "Tải tờ trình (PDF)",
     },
     upload: "Gửi giấy tờ đã ký",
-    offer: "Hệ thống soạn sẵn, chỉ cần xác nhận",
+    offer: "Chưa có? Để hệ thống soạn",
     waits: (name: string) => `Đang chờ ${name} xác nhận`,
     link: {
       title: "Xin đọc và xác nhận",
-      lead: (by: string, unit: string) =>
-        `${by} đã soạn báo cáo thành tích và tờ trình của ${unit}. Ông/bà là người đứng đầu: nếu nội dung đúng, xin xác nhận ở cuối trang. Xác nhận của ông/bà được ghi nhận qua liên kết.`,
+      lead: (by: string, unit: string, isLetterOnly: boolean) =>
+        `${by} đã soạn ${isLetterOnly ? "" : "báo cáo thành tích và "}tờ trình của ${unit}. Ông/bà là người đứng đầu: nếu nội dung đúng, xin xác nhận ở cuối trang. Xác nhận của ông/bà được ghi nhận qua liên kết.`,
       sendBack: {
         title: "Có chỗ chưa đúng? Trả lại để sửa",
         consequence: (by: string) => `${by} nhận thư có lý do. Đường dẫn này luôn mở bản mới nhất.`,
@@ -70,8 +70,8 @@ export const reportMessages = defineMessages({
         done: (by: string) => `Đã trả lại để ${by} sửa`,
         forOfficer: (head: string) => `${head} trả lại báo cáo để sửa`,
       },
-      choice: "Tôi đã đọc và xác nhận nội dung hai giấy tờ là đúng",
-      act: "Xác nhận hai giấy tờ",
+      choice: "Tôi đã đọc và xác nhận nội dung trên là đúng",
+      act: "Xác nhận giấy tờ",
       lastYear: (figure: string) => `(năm trước: ${figure})`,
       doneTitle: "Đã xác nhận",
       done: (by: string) =>
@@ -104,7 +104,7 @@ export const reportMessages = defineMessages({
     name: "Full name of the head",
     email: "Their email address",
     emailHint: "For example: giamdoc@htxpoko.vn. No account is needed.",
-    act: "Complete both documents",
+    act: "Complete the documents",
     errors: {
       who: "Choose who is the head of the unit",
       name: "Enter the full name. For example: Nguyễn Văn An",
@@ -136,12 +136,12 @@ export const reportMessages = defineMessages({
       "submission-letter": "Download the letter (PDF)",
     },
     upload: "Send signed documents",
-    offer: "Prepared for you; it only has to be confirmed",
+    offer: "Do not have one? Have it generated",
     waits: (name: string) => `Waiting for ${name} to confirm`,
     link: {
       title: "Please read and confirm",
-      lead: (by: string, unit: string) =>
-        `${by} has prepared the achievement report and the submission letter of ${unit}. As its head, please confirm them at the end of the page if they are correct. Your confirmation is recorded through this link.`,
+      lead: (by, unit, isLetterOnly) =>
+        `${by} has prepared ${isLetterOnly ? "" : "the achievement report and "}the submission letter of ${unit}. As its head, please confirm at the end of the page if the text is correct. Your confirmation is recorded through this link.`,
       sendBack: {
         title: "Something is wrong? Send it back",
         consequence: (by: string) =>
@@ -152,8 +152,8 @@ export const reportMessages = defineMessages({
         done: (by: string) => `Sent back to ${by} for correction`,
         forOfficer: (head: string) => `${head} sent the report back for correction`,
       },
-      choice: "I have read both documents and confirm that they are correct",
-      act: "Confirm both documents",
+      choice: "I have read the text above and confirm that it is correct",
+      act: "Confirm the text",
       lastYear: (figure: string) => `(last year: ${figure})`,
       doneTitle: "Confirmed",
       done: (by: string) =>

@@ -1,40 +1,35 @@
-import { getAward, isAwardCode, type Award } from "../../../schemas/catalogue/awards.ts";
-import type { Season } from "../../../schemas/registry/registry.ts";
+import {
+  type Award,
+  getAward,
+  isNationalAward,
+  shortAwardName,
+} from "../../../schemas/catalogue/awards.ts";
+import { awardConditionsOn } from "../../../schemas/catalogue/awards/conditions.ts";
+import type { Language, LocalDate } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
+import { Fold } from "../../platform/components/fold.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatLongDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import {
-  type AwardGrantor,
-  awardGrantorCodes,
-  awardGrantors,
-} from "../../../schemas/catalogue/grantors.ts";
-import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
+import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
-import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
+import { type AwardOffer, listAwardOffers, type OfferedSeason } from "./award-offers.rules.ts";
 
-type OfferedSeason = {
-  readonly season: Season;
-  readonly obstacles: readonly NominationObstacle[];
-  /** The season's awards that the user's organisations grant themselves. */
-  readonly grantedByOthers: readonly CompetenceObstacle[];
-  /** Why the user cannot nominate for the titles of the season's year, which need a pledge. */
-  readonly unpledged: readonly NominationObstacle[];
-};
 type Props = {
   readonly seasons: readonly OfferedSeason[];
   /** Why the user cannot nominate in any season. */
   readonly blockedBy: NominationObstacle | undefined;
   /** Id of the cooperative on whose behalf the user writes. */
   readonly unit: string | undefined;
+  readonly today: LocalDate;
 };
 
-/** Renders the awards that can be asked for today, grouped by who grants them. */
-export const ChooseAwardPage = ({ seasons, blockedBy, unit }: Props) => {
+export const ChooseAwardPage = (props: Props) => {
   const { language } = usePageContext();
+  const { seasons, blockedBy, unit } = props;
   const messages = startMessages[language];
   if (blockedBy) {
     return (
@@ -46,91 +41,121 @@ export const ChooseAwardPage = ({ seasons, blockedBy, unit }: Props) => {
       </Layout>
     );
   }
-  const open = seasons.filter(({ obstacles }) => obstacles.length === 0);
-  const unavailable = seasons.filter(({ obstacles }) => obstacles.length > 0);
+  const offers = listAwardOffers(seasons);
+  const national = offers.filter(({ award }) => isNationalAward(award));
+  const others = offers.filter(({ award }) => !isNationalAward(award));
+  const deadline = formatFirstDeadline(national.length > 0 ? national : others, language);
   return (
     <Layout title={messages.title}>
-      <PageHead title={messages.title} {...(open.length > 0 && { lead: messages.lead })} />
-      {open.length === 0 && (
+      <PageHead
+        title={messages.title}
+        caption={national.length > 0 ? messages.nationalGrantor : undefined}
+        lead={deadline && messages.lead(deadline)}
+      />
+      {seasons.every(({ obstacles }) => obstacles.length > 0) && (
         <Notice kind="info" title={messages.none}>
           <p>{messages.noneNext}</p>
         </Notice>
       )}
-      {awardGrantorCodes.map((grantor) => (
-        <GrantorSection grantor={grantor} seasons={open} unit={unit} />
-      ))}
-      {unavailable.length > 0 && (
-        <section aria-labelledby="shut">
-          <h2 id="shut">{messages.notNow}</h2>
-          {unavailable.map(({ season, obstacles }) => (
-            <p class="muted">
-              <strong>{season.name}</strong>{" "}
-              {obstacles.map((obstacle) => formatObstacle(obstacle, language)).join(" ")}
-            </p>
-          ))}
-        </section>
+      <UnpledgedNotice
+        obstacles={seasons.flatMap(({ unpledged }) => unpledged)}
+        canRegister={unit === undefined}
+      />
+      {nomineeGroups.map((group) => {
+        const grouped = national.filter(({ award }) => nomineeGroupOf(getAward(award)) === group);
+        return (
+          grouped.length > 0 && (
+            <section aria-labelledby={group}>
+              <h2 id={group}>{messages.forKinds[group]}</h2>
+              <AwardList {...props} offers={grouped} />
+            </section>
+          )
+        );
+      })}
+      <OwnTitles seasons={seasons} offers={offers} />
+      {others.length > 0 && (
+        <div class="card">
+          <Fold
+            title={messages.otherGrantors}
+            result={messages.otherOffers(
+              others.length,
+              formatFirstDeadline(others, language) ?? "",
+            )}
+            open={national.length === 0}
+          >
+            <AwardList {...props} offers={others} />
+          </Fold>
+        </div>
       )}
+      <ComingSeasons {...props} />
     </Layout>
   );
 };
 
-type SectionProps = Pick<Props, "seasons" | "unit"> & {
-  readonly grantor: AwardGrantor;
+const nomineeGroups = ["both", "collective", "individual"] as const;
+
+const nomineeGroupOf = ({ for: kinds }: Award) =>
+  kinds.length > 1 ? "both" : kinds.includes("collective") ? "collective" : "individual";
+
+const formatFirstDeadline = (offers: readonly AwardOffer[], language: Language) => {
+  const [first] = offers.flatMap(({ seasons }) => seasons.map(({ closes }) => closes)).toSorted();
+  return first && formatLongDate(first, language);
 };
 
-const GrantorSection = ({ grantor, seasons, unit }: SectionProps) => {
+const AwardList = ({ offers, unit, today }: Props & { readonly offers: readonly AwardOffer[] }) => {
   const { language } = usePageContext();
-  const messages = startMessages[language];
-  const isTheirs = (code: string) => isAwardCode(code) && getAward(code).grantor === grantor;
-  const offers = seasons.filter(({ season }) => season.awards.some(isTheirs));
-  if (offers.length === 0) return null;
   return (
-    <section aria-labelledby={grantor}>
-      <h2 id={grantor}>{messages.grantedBy(awardGrantors[grantor][language])}</h2>
-      {offers.map((offer) => (
-        <>
-          <p>
-            <strong>{offer.season.name}</strong>
-            <br />
-            <span class="hint">
-              {messages.openUntil(formatLongDate(offer.season.closes, language))}
-            </span>
-          </p>
-          {grantor === "national-alliance" && (
-            <UnpledgedNotice obstacles={offer.unpledged} canRegister={unit === undefined} />
-          )}
-          <LinkList
-            items={availableAwards(offer)
-              .filter(isTheirs)
-              .map((code) => ({
-                href: `${routes.newNomination()}?season=${offer.season.id}&award=${code}${unit === undefined ? "" : `&unit=${unit}`}`,
-                title: getAward(code).name[language],
-                hint: messages.forKinds[nomineeKindKey(getAward(code))],
-              }))}
-          />
-          {grantor === "national-alliance" && offer.grantedByOthers.length > 0 && (
-            <>
-              <h3>{messages.grantedByOthers}</h3>
-              {offer.grantedByOthers.map((obstacle) => (
-                <p>{formatObstacle(obstacle, language)}</p>
-              ))}
-            </>
-          )}
-        </>
+    <LinkList
+      items={offers.map(({ award, seasons: [season, ...more] }) => {
+        const query = new URLSearchParams({
+          ...(season && more.length === 0 && { season: season.id }),
+          award,
+          ...(unit !== undefined && { unit }),
+        });
+        const { name } = getAward(award);
+        return {
+          href: `${routes.newNomination()}?${query.toString()}`,
+          // The page's caption names the national grantor; any other is in the award's full name.
+          title: (isNationalAward(award) ? shortAwardName(award) : name)[language],
+          hint: awardConditionsOn(award, today)[language],
+        };
+      })}
+    />
+  );
+};
+
+/** Names the titles that the unit grants itself, which an officer would otherwise look for. */
+const OwnTitles = (props: Pick<Props, "seasons"> & { readonly offers: readonly AwardOffer[] }) => {
+  const { language } = usePageContext();
+  const own = props.seasons
+    .filter(({ obstacles }) => obstacles.length === 0)
+    .flatMap(({ grantedByOthers }) => grantedByOthers)
+    .filter(({ award }) => !props.offers.some((offer) => offer.award === award));
+  const names = new Set(own.map(({ award }) => getAward(award).name[language]));
+  const reasons = new Set(own.map((obstacle) => formatObstacle(obstacle, language)));
+  return own.length === 0 ? null : (
+    <div class="card">
+      <Fold title={startMessages[language].grantedByOthers} result={[...names].join(", ")}>
+        {[...reasons].map((reason) => (
+          <p>{reason}</p>
+        ))}
+      </Fold>
+    </div>
+  );
+};
+
+const ComingSeasons = ({ seasons }: Props) => {
+  const { language } = usePageContext();
+  const coming = seasons.filter(({ obstacles }) => obstacles.length > 0);
+  return coming.length === 0 ? null : (
+    <section aria-labelledby="coming">
+      <h2 id="coming">{startMessages[language].notNow}</h2>
+      {coming.map(({ season, obstacles }) => (
+        <p class="muted">
+          <strong>{season.name}</strong>{" "}
+          {obstacles.map((obstacle) => formatObstacle(obstacle, language)).join(" ")}
+        </p>
       ))}
     </section>
   );
 };
-
-const availableAwards = ({
-  season,
-  unpledged,
-  grantedByOthers,
-}: Omit<OfferedSeason, "obstacles">) =>
-  season.awards
-    .filter(isAwardCode)
-    .filter((code) => unpledged.length === 0 || !getAward(code).pledged)
-    .filter((code) => !grantedByOthers.some(({ award }) => award === code));
-
-const nomineeKindKey = ({ for: kinds }: Award) =>
-  kinds.length > 1 ? "both" : kinds.includes("collective") ? "collective" : "individual";

@@ -29,7 +29,19 @@ export const chooseAward = async (
   { pageContext }: SignedInRequest,
   seats: readonly PersonRole[],
   unit: string | undefined,
-): Promise<Reply> => {
+): Promise<Reply> =>
+  htmlReply(pageContext, ChooseAwardPage, {
+    ...(await loadOfferedSeasons(deps, seats, unit)),
+    unit,
+    today: toLocalDate(deps.clock.now()),
+  });
+
+/** Loads the seasons that have not closed, each with the awards that the user's organisations are offered. */
+export const loadOfferedSeasons = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  seats: readonly PersonRole[],
+  unit: string | undefined,
+) => {
   const { registry, clock } = deps;
   const day = toLocalDate(clock.now());
   const [organisations, national, legalChanges] = await Promise.all([
@@ -45,6 +57,7 @@ export const chooseAward = async (
   allianceIds.delete(nationalAllianceId);
   const provincial = await mapInBatches([...allianceIds], (id) => registry.listSeasons(id));
   const seasons = [...provincial.flat(), ...national]
+    .filter(({ closes }) => closes >= day)
     .map((season) => ({
       ...season,
       awards: season.awards
@@ -57,9 +70,8 @@ export const chooseAward = async (
   const [blockedBy] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
   const campaignOf = ({ campaignId }: Season): Campaign | undefined =>
     campaigns.find(({ id }) => id === campaignId);
-  return htmlReply(pageContext, ChooseAwardPage, {
+  return {
     blockedBy,
-    unit,
     seasons: await mapInBatches(seasons, async (season) => {
       const obstacles = seasonObstacles({ season, campaign: campaignOf(season) }, day);
       const isOpen = obstacles.length === 0;
@@ -73,7 +85,7 @@ export const chooseAward = async (
         unpledged: isOpen ? await unpledged(deps, season, owners) : [],
       };
     }),
-  });
+  };
 };
 
 /**

@@ -1,15 +1,13 @@
-import {
-  getAward,
-  type AwardCode,
-  isNationalAward,
-  needsOnlyMerit,
-} from "../../../schemas/catalogue/awards.ts";
-import { isGeneratedSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
+import { getAward, type AwardCode, needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
+import { RadioGroup } from "../../platform/components/forms/choices.tsx";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
 import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
@@ -24,6 +22,8 @@ import { nameScaleOwner } from "../scores/scores.messages.ts";
 
 type Props = {
   readonly season: Season;
+  /** The open seasons to choose among. With fewer than two, `season` is fixed. */
+  readonly choices: readonly Season[];
   readonly award: AwardCode;
   /**
    * Organisations for which the user may nominate. A selector is shown only when there are several.
@@ -44,7 +44,7 @@ type Props = {
 /** Renders the form that names the nominee. Submitting it creates the draft. */
 export const StartNominationPage = (props: Props) => {
   const pageContext = usePageContext();
-  const { season, award, organisations, isScored, unit, form, id } = props;
+  const { season, choices, award, organisations, isScored, unit, form, id } = props;
   const { language } = pageContext;
   const messages = startMessages[language];
   const rule = getAward(award);
@@ -62,15 +62,14 @@ export const StartNominationPage = (props: Props) => {
       </Layout>
     );
   }
-  const slotsToUpload = rule.required.filter(
-    (slot) => !isGeneratedSlot(slot) && !(isScored && slot === "score-sheet"),
-  );
+  const slotsToUpload = rule.required.filter((slot) => !(isScored && slot === "score-sheet"));
+  const asksSeason = choices.length > 1;
   return (
     <Layout title={messages.nomineeTitle}>
       <FormProblems form={form} />
       <PageHead
         title={messages.nomineeTitle}
-        caption={`${rule.name[language]} · ${season.name}`}
+        caption={asksSeason ? rule.name[language] : `${rule.name[language]} · ${season.name}`}
         lead={messages.nomineeLead}
       />
       {props.unpledged.map((obstacles, index) => (
@@ -85,7 +84,11 @@ export const StartNominationPage = (props: Props) => {
       )}
       <Form form={form} action={pageContext.path} draftChoices>
         <input type="hidden" name="id" value={id} />
-        <input type="hidden" name="season" value={season.id} />
+        {asksSeason ? (
+          <SeasonField {...props} />
+        ) : (
+          <input type="hidden" name="season" value={season.id} />
+        )}
         <input type="hidden" name="award" value={award} />
         {unit !== undefined && <input type="hidden" name="unit" value={unit} />}
         {organisations.length > 1 && (
@@ -120,21 +123,12 @@ export const StartNominationPage = (props: Props) => {
           <a href={chooserUrl}>{messages.otherAward}</a>
         </div>
       </Form>
-      {unit === undefined && rule.for.includes("individual") && (
-        <p>
-          <a href={`${routes.newPeopleList()}?season=${season.id}&award=${award}`}>
-            {messages.many}
-          </a>
-        </p>
-      )}
+      {unit === undefined && rule.for.includes("individual") && <PeopleListLinks {...props} />}
       <section aria-labelledby="papers">
         <h2 id="papers">{messages.papers}</h2>
-        <p>
-          {needsOnlyMerit(award) ? messages.meritOnly : messages.drawn}{" "}
-          {isScored && messages.scored(nameScaleOwner(language, award))}
-        </p>
-        {!isNationalAward(award) && !needsOnlyMerit(award) && <p>{messages.stateForm}</p>}
-        {slotsToUpload.length > 0 && (
+        {needsOnlyMerit(award) ? (
+          <p>{messages.meritOnly}</p>
+        ) : (
           <>
             <p>{messages.papersHint}</p>
             <ul>
@@ -142,6 +136,9 @@ export const StartNominationPage = (props: Props) => {
                 <li>{slots[slot][language]}</li>
               ))}
             </ul>
+            <p>
+              {messages.drawn} {isScored && messages.scored(nameScaleOwner(language, award))}
+            </p>
           </>
         )}
         {rule.optional.length > 0 && (
@@ -151,6 +148,39 @@ export const StartNominationPage = (props: Props) => {
         )}
       </section>
     </Layout>
+  );
+};
+
+const PeopleListLinks = ({ season, choices, award }: Props) => {
+  const { many } = startMessages[usePageContext().language];
+  const urlIn = ({ id }: Season) => `${routes.newPeopleList()}?season=${id}&award=${award}`;
+  return choices.length > 1 ? (
+    <details>
+      <summary>{many}</summary>
+      <LinkList items={choices.map((choice) => ({ href: urlIn(choice), title: choice.name }))} />
+    </details>
+  ) : (
+    <p>
+      <a href={urlIn(season)}>{many}</a>
+    </p>
+  );
+};
+
+const SeasonField = ({ choices, form }: Props) => {
+  const { language } = usePageContext();
+  const messages = startMessages[language];
+  return (
+    <RadioGroup
+      name="season"
+      label={messages.season}
+      errors={form.errors}
+      value={form.input.get("season") ?? ""}
+      options={choices.map(({ id, name, closes }) => ({
+        value: id,
+        label: name,
+        hint: messages.openUntil(formatLongDate(closes, language)),
+      }))}
+    />
   );
 };
 

@@ -18,7 +18,8 @@ import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { createDraftNomination } from "./create-draft.ts";
-import { chooseAward, loadOwners } from "./choose-award.ts";
+import { listSeasonsOffering } from "./award-offers.rules.ts";
+import { chooseAward, loadOfferedSeasons, loadOwners } from "./choose-award.ts";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
 import { startForm, toNominee } from "./start-form.rules.ts";
 import { StartNominationPage } from "./start-nomination.page.tsx";
@@ -35,8 +36,8 @@ const dependencies = [
 ];
 
 /**
- * Starts a nomination: the user chooses a season and award, then names the nominee, which creates
- * the draft.
+ * Starts a nomination: the user chooses an award, then names the nominee, which creates the draft.
+ * The season is asked for only if several offer the award.
  */
 export async function startNomination(
   deps: DepsFrom<typeof dependencies>,
@@ -51,17 +52,25 @@ export async function startNomination(
   if (seats.length === 0) throw new Forbidden("Starting a nomination requires an officer seat");
   const award = fields.get("award") ?? "";
   const seasonId = fields.get("season");
-  if (seasonId === null || !isAwardCode(award)) return chooseAward(deps, request, seats, unit);
-  const season = await deps.registry.findSeason(seasonId);
+  if (!isAwardCode(award)) return chooseAward(deps, request, seats, unit);
+  // A form that asked for the season posts to its own address, which names none.
+  const asksSeason =
+    seasonId === null || (request.query.has("award") && !request.query.has("season"));
+  const choices = asksSeason
+    ? listSeasonsOffering((await loadOfferedSeasons(deps, seats, unit)).seasons, award)
+    : [];
+  if (seasonId === null && choices.length === 0) return chooseAward(deps, request, seats, unit);
+  const season = seasonId === null ? choices[0] : await deps.registry.findSeason(seasonId);
   if (!season?.awards.includes(award))
     throw new NotFound(`The requested season was not found or does not offer award ${award}`);
   return request.method === "POST"
-    ? submitStartForm(deps, request, { season, award, seats, unit })
-    : showForm(deps, request, { season, award, seats, unit });
+    ? submitStartForm(deps, request, { season, choices, award, seats, unit })
+    : showForm(deps, request, { season, choices, award, seats, unit });
 }
 
 type Selection = {
   readonly season: Season;
+  readonly choices: readonly Season[];
   readonly award: AwardCode;
   readonly seats: readonly PersonRole[];
   /** Id of the cooperative on whose behalf the user writes. */
@@ -76,7 +85,7 @@ type FormState = Selection & {
 const showForm = async (
   deps: Pick<Deps, "clock" | "random" | "registry">,
   { pageContext }: SignedInRequest,
-  { season, award, seats, unit, form, id = deps.random.id("n") }: FormState,
+  { season, choices, award, seats, unit, form, id = deps.random.id("n") }: FormState,
 ) => {
   const [organisations, legalChanges] = await Promise.all([
     loadOwners(deps.registry, seats, unit).then((owners) =>
@@ -89,6 +98,7 @@ const showForm = async (
     StartNominationPage,
     {
       season,
+      choices,
       award,
       organisations,
       grantedByOthers: findSharedCompetenceObstacle(
@@ -101,7 +111,7 @@ const showForm = async (
       ),
       isScored: await hasScale(deps, season, award, organisations[0]),
       unit,
-      form: form ?? startForm(pageContext.language, organisations).blank(),
+      form: form ?? startForm(pageContext.language, organisations).blank({ who: "unit" }),
       id,
     },
     form ? 422 : 200,
@@ -128,8 +138,9 @@ const hasScale = async (
 const submitStartForm = async (
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest,
-  { season, award, seats, unit }: Selection,
+  selection: Selection,
 ): Promise<Reply> => {
+  const { season, choices, award, seats, unit } = selection;
   const { language } = request.pageContext;
   const id = Id.safeParse(request.form.get("id"));
   if (!id.success || !id.data.startsWith("n-"))
@@ -144,13 +155,13 @@ const submitStartForm = async (
   const posted = parseForm();
   const showErrors = (errors: readonly FieldError[], namesakes?: readonly string[]) =>
     showForm(deps, request, {
-      season,
-      award,
-      seats,
-      unit,
+      ...selection,
       form: { ...parseForm(namesakes), errors },
       id: id.data,
     });
+  const messages = startMessages[language];
+  if (choices.length > 1 && !request.form.has("season"))
+    return showErrors([{ field: "season", message: messages.seasonMissing }, ...posted.errors]);
   if (!posted.values) return showErrors(posted.errors);
 
   const result = await createDraftNomination(deps, {
@@ -166,10 +177,9 @@ const submitStartForm = async (
     owner,
     seat,
   });
-  const messages = startMessages[language];
   switch (result.outcome) {
     case "begun":
-      return seeOther(routes.nominationDetails(result.nomination.id));
+      return seeOther(routes.nomination(result.nomination.id));
     case "no-alliance":
       return showErrors([{ field: "who", message: messages.noAlliance(owner.province) }]);
     case "which-person":

@@ -1,4 +1,4 @@
-import { getAward, needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
@@ -11,8 +11,10 @@ import {
   type SlotEntry,
   slotEditPath,
 } from "../dossier/checklist.rules.ts";
-import { detailFieldUrl } from "../achievement-report/parts.rules.ts";
-import { dossierMessages, detailFieldLabel } from "../dossier/dossier.messages.ts";
+import { meritMessages } from "../achievement-report/merit.messages.ts";
+import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
+import { detailFieldUrl, meritEditPath } from "../achievement-report/parts.rules.ts";
+import { dossierMessages, detailFieldLabel, gapLabel } from "../dossier/dossier.messages.ts";
 import {
   type DetailField,
   getNominationDetails,
@@ -43,16 +45,12 @@ export const DossierSummary = (props: Props) => {
           { label: messages.award, value: getAward(nomination.award).name[language] },
           { label: messages.season, value: season.name },
           { label: messages.organisation, value: owner.name },
-          ...list.texts.map(({ field, required }) => textRow(props, field, required)),
-          ...meritRows(
-            needsOnlyMerit(nomination.award) ? undefined : nomination.merit,
-            language,
-          ).map((row) => ({
+          ...list.texts
+            .filter(({ field }) => field !== "achievements" || !hasOnlyMeritLine(nomination))
+            .map(({ field, required }) => textRow(props, field, required)),
+          ...meritRows(nomination.merit, language).map((row) => ({
             ...row,
-            change: {
-              href: `${routes.nominationDetails(nomination.id)}#merit`,
-              label: messages.change,
-            },
+            change: { href: meritEditPath(nomination.id), label: messages.change },
           })),
         ]}
       />
@@ -62,9 +60,21 @@ export const DossierSummary = (props: Props) => {
   );
 };
 
-/** Returns the URL at which a missing field or document is filled in. */
-export const gapEditUrl = (nominationId: string, gap: DossierGap): string =>
-  gap.kind === "text" ? detailFieldUrl(nominationId, gap.field) : slotEditPath(nominationId, gap);
+/** Links to where a gap is filled. The merit line is the least that fills the achievements. */
+export const GapLink = ({
+  nomination,
+  gap,
+}: {
+  readonly nomination: Nomination;
+  readonly gap: DossierGap;
+}) => {
+  const { language } = usePageContext();
+  if (gap.kind === "text" && gap.field === "achievements")
+    return <a href={meritEditPath(nomination.id)}>{meritMessages[language].ask}</a>;
+  const href =
+    gap.kind === "text" ? detailFieldUrl(nomination.id, gap.field) : slotEditPath(nomination, gap);
+  return <a href={href}>{gapLabel(gap, nomination, language)}</a>;
+};
 
 const textRow = ({ nomination }: Props, field: DetailField, required: boolean): SummaryRow => {
   const { language } = usePageContext();
@@ -84,7 +94,7 @@ const slotRow = ({ nomination }: Props, entry: SlotEntry): SummaryRow => {
   const { language } = usePageContext();
   const messages = submitMessages[language];
   const { slot, files, required, byScale } = entry;
-  const change = { href: slotEditPath(nomination.id, entry) };
+  const change = { href: slotEditPath(nomination, entry) };
   if (byScale) {
     const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
     return {

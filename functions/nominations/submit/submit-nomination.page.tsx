@@ -12,10 +12,10 @@ import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts
 import type { Checklist, DossierGap } from "../dossier/checklist.rules.ts";
 import type { Doubt } from "../achievement-report/doubts.rules.ts";
 import { DoubtNotice } from "../dossier/view/dossier-parts.page.tsx";
-import { dossierMessages, gapLabel } from "../dossier/dossier.messages.ts";
+import { dossierMessages } from "../dossier/dossier.messages.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle } from "../eligibility/start.messages.ts";
-import { DossierSummary, gapEditUrl } from "./dossier-summary.page.tsx";
+import { DossierSummary, GapLink } from "./dossier-summary.page.tsx";
 import { submitMessages } from "./submit.messages.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
@@ -88,7 +88,7 @@ const Gaps = ({ nomination, gaps }: Props) => {
       <ul>
         {gaps.map((gap) => (
           <li>
-            <a href={gapEditUrl(nomination.id, gap)}>{gapLabel(gap, nomination, language)}</a>
+            <GapLink nomination={nomination} gap={gap} />
           </li>
         ))}
       </ul>

@@ -2,8 +2,8 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.ad62172e4283.css",
-  upload: "/assets/upload.2d9cb0603e4f.js",
+  stylesheet: "/assets/stylesheet.81bb9d171ac2.css",
+  upload: "/assets/upload.ca0b7bc6e949.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",
   draft: "/assets/draft.709c243e39fe.js",

@@ -1,7 +1,45 @@
 /* Sends files as soon as they are chosen, one after another. Without it the button sends one file. */
+
+/** About 170 dots per inch on an A4 page, at which small print stays readable. */
+const photoPx = { longSide: 2000, minShortSide: 1400 };
+const jpegQuality = 0.8;
+
+const isJpeg = async (file) =>
+  new Uint8Array(await file.slice(0, 3).arrayBuffer()).join() === "255,216,255";
+
+/** Returns a smaller, upright copy of a large JPEG, and any other file as it is. Rejects if the browser cannot. */
+const shrinkPhoto = async (file) => {
+  if (!(await isJpeg(file))) return file;
+  // The copy has no Exif data. A browser that would ignore the orientation rejects this option.
+  const photo = await createImageBitmap(file, { imageOrientation: "from-image" });
+  try {
+    const { width, height } = photo;
+    const scale = Math.max(
+      photoPx.longSide / Math.max(width, height),
+      photoPx.minShortSide / Math.min(width, height),
+    );
+    if (scale >= 1) return file;
+    const canvas = document.createElement("canvas");
+    canvas.width = Math.round(width * scale);
+    canvas.height = Math.round(height * scale);
+    const context = canvas.getContext("2d", { willReadFrequently: true });
+    // Against fingerprinting, some browsers export noise or a blank instead of the drawing.
+    context.fillStyle = "#a5161d";
+    context.fillRect(0, 0, 1, 1);
+    const [red, green] = context.getImageData(0, 0, 1, 1).data;
+    if (Math.abs(red - 0xa5) + Math.abs(green - 0x16) > 4) throw new Error("Unreadable canvas");
+    context.imageSmoothingQuality = "high";
+    context.drawImage(photo, 0, 0, canvas.width, canvas.height);
+    const copy = await new Promise((resolve) => canvas.toBlob(resolve, "image/jpeg", jpegQuality));
+    return copy.size < file.size ? new File([copy], file.name, { type: copy.type }) : file;
+  } finally {
+    photo.close();
+  }
+};
+
 document.querySelectorAll("form[data-upload]").forEach((form) => {
-  const { atOnce, uploading, uploaded, failed, expired, largest, tooLarge, maxFiles, tooMany } =
-    form.dataset;
+  const { atOnce, uploading, notShrunk, uploaded, failed, expired } = form.dataset;
+  const { largest, tooLarge, maxFiles, tooMany } = form.dataset;
   const input = form.querySelector("input[type=file]");
   const button = form.querySelector("button");
   const bar = document.createElement("progress");
@@ -12,12 +50,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   input.multiple = maxFiles !== undefined;
 
   // The button returns only for a retry, so the label has to say what choosing a file does.
-  const label = form.querySelector("label");
-  const hint = document.createElement("span");
-  hint.className = "facts";
-  hint.textContent = atOnce;
-  label.className = "";
-  label.append(" ", hint);
+  form.querySelector("label > .hidden").append(`. ${atOnce}`);
   button.hidden = true;
   form.querySelector(".unsent").remove();
 
@@ -91,19 +124,37 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     if (files.length === 0) return;
     const withFileName = (file, text) => (files.length > 1 ? `${file.name}: ${text}` : text);
     if (files.length > Number(maxFiles)) return refuse(tooMany);
-    // S3 would reject it too, but only after the whole upload.
-    const oversized = files.find(({ size }) => size > Number(largest));
-    if (oversized) return refuse(withFileName(oversized, tooLarge));
 
-    form.append(bar, status);
+    bar.value = 0;
+    form.append(bar);
+    showStatus(uploading);
     setBusy(true);
-    for (const [index, file] of files.entries()) {
-      if (sent.has(file)) continue;
-      const text = files.length > 1 ? `${uploading} (${index + 1}/${files.length})` : uploading;
-      let code = await send(file, text);
+    // Photos shrink while earlier ones are sent, but one at a time: decoded, each is very large.
+    let queue = Promise.resolve();
+    const uploads = files
+      .filter((file) => !sent.has(file))
+      .map((file) => {
+        queue = queue.then(() => shrinkPhoto(file)).catch(() => undefined);
+        return { file, shrunk: queue };
+      });
+    // S3 would reject it too, but only after the whole upload.
+    const isOversized = ({ size }) => size > Number(largest);
+    for (const { file, shrunk } of uploads) {
+      if (!isOversized(file) || !isOversized((await shrunk) ?? file)) continue;
+      bar.remove();
+      setBusy(false);
+      return refuse(withFileName(file, tooLarge));
+    }
+
+    for (const { file, shrunk } of uploads) {
+      const content = (await shrunk) ?? file;
+      const note = (await shrunk) ? "" : `${notShrunk} `;
+      const count = files.length > 1 ? ` (${files.indexOf(file) + 1}/${files.length})` : "";
+      const text = note + uploading + count;
+      let code = await send(content, text);
       // A new signature starts a new batch, which could replace the files that were already sent.
       if (code === 403 && sent.size === 0 && (await renewSignature()))
-        code = await send(file, text);
+        code = await send(content, text);
       if (code === 0 || code >= 400) {
         bar.remove();
         setBusy(false);

@@ -11,7 +11,7 @@ export const LinkList = ({ items }: { readonly items: readonly LinkItem[] }) => 
       <li>
         <div>
           <a href={href} class="task-title">
-            {title}
+            <strong>{title}</strong>
           </a>
           {hint !== undefined && <p class="hint">{hint}</p>}
         </div>

@@ -55,6 +55,8 @@ export const uiMessages = defineMessages({
     clearFilter: "Bỏ lọc",
     keepFilter:
       "Địa chỉ trang này giữ cách lọc: lưu dấu trang để mở lại, hoặc gửi cho đồng nghiệp.",
+    uploadChoose: "Chọn tệp hoặc chụp ảnh",
+    uploadNotShrunk: "Trình duyệt không thu nhỏ được ảnh này, nên gửi nguyên bản.",
     uploadsAtOnce: "Tệp được gửi ngay khi chọn.",
     uploadUnsent: (button: string) => `Tệp đã chọn chưa được gửi. Hãy bấm “${button}”.`,
     uploadDiscard: "Bỏ tệp đã chọn",
@@ -122,6 +124,8 @@ export const uiMessages = defineMessages({
     clearFilter: "Clear filter",
     keepFilter:
       "This page's URL includes the filter, so you can bookmark it or send it to a colleague.",
+    uploadChoose: "Choose a file or take a photo",
+    uploadNotShrunk: "The browser cannot shrink this photo, so the original is sent.",
     uploadsAtOnce: "A file is sent as soon as you choose it.",
     uploadUnsent: (button: string) => `The chosen file has not been sent. Press “${button}”.`,
     uploadDiscard: "Discard the chosen file",

@@ -40,6 +40,8 @@ export const traceMessages = defineMessages({
       signature: "Chờ ký quyết định",
       issue: "Quyết định đã ký, đang ban hành",
     },
+    allFixed: "Đã sửa xong, chưa nộp lại",
+    fixed: "Đã sửa",
     toFix: (count: number) => `Cần sửa ${count} chỗ`,
     folds: {
       holder: "Ai đang giữ, từ bao giờ",
@@ -94,6 +96,8 @@ export const traceMessages = defineMessages({
       signature: "Waiting for the signature",
       issue: "The decision is signed and is being issued",
     },
+    allFixed: "Corrected, but not submitted again yet",
+    fixed: "Corrected",
     toFix: (count) => `${count} to correct`,
     folds: {
       holder: "Who has it, and since when",

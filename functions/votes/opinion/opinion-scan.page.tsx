@@ -73,7 +73,8 @@ export const OpinionScanSection = ({ href, scan, upload, addPage, uploadStatus }
       {addPage && mayAdd && (
         <UploadForm
           name="scan-page"
-          label={pageMessages.addPage}
+          label={messages.scanFile}
+          chooseLabel={pageMessages.addPage}
           accept={scanTypes}
           form={addPage}
           submitLabel={pageMessages.addPage}

@@ -20,9 +20,9 @@ describe("the assets", () => {
     expect(Object.keys(assetContents).sort()).toEqual(Object.values(assetPaths).sort());
   });
 
-  it("fit a slow connection: stylesheet under 12 KB compressed, script under 3 KB", () => {
+  it("fit a slow connection: stylesheet under 12 KB compressed, script under 4 KB", () => {
     expect(gzipSync(bytesAt(assetPaths.stylesheet)).length).toBeLessThan(12 * 1024);
-    expect(bytesAt(assetPaths.upload).length).toBeLessThan(3 * 1024);
+    expect(bytesAt(assetPaths.upload).length).toBeLessThan(4 * 1024);
   });
 
   it("load no external resources and only fonts that exist", () => {

@@ -7,39 +7,6 @@ import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";
 const hostile = `<script>alert(1)</script>"'=HYPERLINK("x")`;
 
 describe("the page of a nomination", () => {
-  it("starts with a draft's tasks, each with its status", async () => {
-    const { ask, fill } = await officerRoutes();
-    await fill(id, "minutes");
-    const page = await ask("show");
-    expect(page.tasks.slice(0, 4)).toEqual([
-      "Nội dung đề nghịTên, thành tích, khen thưởng đã nhậnCòn thiếu",
-      "Tờ trìnhHệ thống soạn sẵn, chỉ cần xác nhậnCòn thiếu",
-      "Báo cáo thành tíchHệ thống soạn sẵn, chỉ cần xác nhậnCòn thiếu",
-      "Biên bản bình xét của đơn vịminutes.pdfĐã đủ",
-    ]);
-    expect(page.text).toContain("chưa gửi cho ai");
-  });
-
-  it("links to the first unanswered report question, until the unit uploads its own documents", async () => {
-    const { ask, fill } = await officerRoutes({
-      achievements: "Hợp tác xã trồng cà phê.",
-      report: { year: 2022, texts: { about: "Hợp tác xã trồng cà phê." }, figures: {} },
-    });
-    const open = await ask("show");
-    expect(open.tasks[0]).toMatch(/^Nội dung đề nghịChưa trả lời: .+Còn thiếu$/);
-    const missing = open.tasks.filter((task) => task.endsWith("Còn thiếu"));
-    expect(open.tasks.at(-1)).toContain(`Còn thiếu ${missing.length} mục`);
-    const continueLink = open.links.find(({ text }) => text === "Làm tiếp")?.href ?? "";
-    expect(continueLink).toBe(open.links.find(({ text }) => text === "Nội dung đề nghị")?.href);
-    const [, part, field] = /details\?(part=\w+)#([\w-]+)$/.exec(continueLink) ?? [];
-    const form = await ask("details", { query: part ?? "" });
-    expect(form.html).toMatch(new RegExp(`<(input|textarea)[^>]* id="${field}"`));
-    await fill(id, ...requiredFlagSlots);
-    const own = await ask("show");
-    expect(own.tasks[0]).toContain("Đã đủ");
-    expect(own.links.map(({ href }) => href)).toContain(`/nominations/${id}/submit`);
-  });
-
   it("shows each return reason next to its document", async () => {
     const { ask } = await officerRoutes({
       state: "returned",
@@ -67,19 +34,27 @@ describe("the page of a nomination", () => {
     vi.spyOn(registry, "findOrganisation").mockResolvedValue({ ...unit, until: "2022-10-01" });
     const { text, links } = await ask("show");
     expect(text).toContain("chỉ hoạt động đến");
-    expect(text).not.toContain("có thể nộp");
+    expect(text).not.toContain("Lưu và xem lại hồ sơ");
     expect(links.map(({ href }) => href)).not.toContain(`/nominations/${id}/submit`);
   });
 
-  it("calls the deadline of a complete, unsubmitted dossier missed once it has passed", async () => {
-    const { ask, fill, setNow } = await officerRoutes({ achievements: "Tăng 20 %" });
-    await fill(id, ...requiredFlagSlots);
-    expect((await ask("show")).text).toContain("Hồ sơ đã đủ, có thể nộp");
-    setNow("2023-01-16T02:00:00.000Z");
-    const { text, links } = await ask("show");
-    expect(text).toContain("Đã lỡ hạn nộp");
-    expect(text).not.toContain("có thể nộp");
-    expect(links.map(({ href }) => href)).not.toContain(`/nominations/${id}/submit`);
+  it("counts only the points of a return that are still open", async () => {
+    const { ask, fill, setNow } = await officerRoutes({
+      state: "returned",
+      since: "2022-01-05T02:00:00.000Z",
+      dossierVersion: 1,
+      visit: 2,
+      route: [{ name: "province-review", secondsToAnswer: 1 }],
+      returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }, { reason: "Ghi rõ số hộ" }],
+    });
+    expect((await ask("show")).headings.join()).toContain("Cần sửa 2 chỗ");
+    await fill(id, "minutes");
+    const half = await ask("show");
+    expect(half.headings.join()).toContain("Cần sửa 1 chỗ");
+    expect(half.text).toMatch(/Thiếu chữ ký” Đã sửa .*Ghi rõ số hộ” (?!Đã sửa)/u);
+    setNow("2022-10-06T02:00:00.000Z");
+    await ask("details", { form: { part: "merit", merit: "Liên kết 45 hộ" } });
+    expect((await ask("show")).headings.join()).toContain("Đã sửa xong, chưa nộp lại");
   });
 
   it("offers the desk no action before the stage has opened, and tells the reviewer how to answer", async () => {

@@ -28,16 +28,15 @@ const readPdf = async (email: string, path: string) =>
     .flatMap(({ lines }) => lines.map(({ text }) => text))
     .join(" ");
 
-it("lists the officer's awards by grantor", async () => {
+it("folds the awards of other grantors below the national ones", async () => {
   const { html } = await openAs(host, officer, "/nominations/new");
-  const headings = [...html.matchAll(/<h2[^>]*>([^<]+) xét tặng<\/h2>/gu)].map(([, name]) => name);
-  expect(headings).toEqual([
-    "Liên minh Hợp tác xã tỉnh",
-    "Ủy ban nhân dân tỉnh",
-    "Liên minh Hợp tác xã Việt Nam",
-    "Thủ tướng Chính phủ",
-    "Chủ tịch nước",
-  ]);
+  const [national = "", folded = ""] = html.split("<summary><strong>Khen thưởng của tỉnh");
+  const awardsIn = (part: string) => [...part.matchAll(/award=(\w+)/gu)].map(([, code]) => code);
+  expect(awardsIn(national)).toContain("MERIT_BCH");
+  expect(awardsIn(folded)).toEqual(
+    expect.arrayContaining(["COMMENDATION", "MERIT_PROVINCE", "MERIT_PM", "LABOUR_ORDER_3"]),
+  );
+  expect(new Set(awardsIn(html)).size).toBe(awardsIn(html).length);
 });
 
 it.each(["openapi.json", "awards", "seasons"])("keeps the API's %s national", async (path) => {

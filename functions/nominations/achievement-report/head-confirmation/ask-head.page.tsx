@@ -1,8 +1,5 @@
 import type { DocumentConfirmation } from "../../../../schemas/files/dossier.ts";
-import {
-  type GeneratedSlot,
-  generatedSlots,
-} from "../../../../schemas/catalogue/documents/slots.ts";
+import type { GeneratedSlot } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
@@ -12,7 +9,7 @@ import { usePageContext } from "../../../platform/components/use-page-context.ts
 import { formatDateTime } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { pendingHeadName } from "../../dossier/checklist.rules.ts";
+import { pendingHeadName, textEditPath } from "../../dossier/checklist.rules.ts";
 import { missingAnswerPath, type MissingAnswer } from "../report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
 import type { unitHeadForm } from "./unit-head.rules.ts";
@@ -27,6 +24,7 @@ type Props = {
   /** The unit has not scored itself yet. */
   readonly unscored: boolean;
   readonly documents: Readonly<Record<GeneratedSlot, LetterDocument>>;
+  readonly toConfirm: readonly GeneratedSlot[];
   /** Hash of the displayed text. */
   readonly seen: string;
   readonly open: readonly GeneratedSlot[];
@@ -100,14 +98,14 @@ export const AskHeadPage = (props: Props) => {
       )}
       {missing.length === 0 && (
         <section aria-label={messages.title}>
-          {generatedSlots.map((slot) => (
+          {props.toConfirm.map((slot) => (
             <details>
               <summary>{messages.read[slot]}</summary>
               <LetterText paper={props.documents[slot]} />
             </details>
           ))}
           <p>
-            <a href={routes.nominationDetails(nomination.id)}>{messages.change}</a>
+            <a href={textEditPath(nomination)}>{messages.change}</a>
           </p>
         </section>
       )}
@@ -116,7 +114,7 @@ export const AskHeadPage = (props: Props) => {
           <summary>{messages.own}</summary>
           <p>{messages.ownLead}</p>
           <ul>
-            {generatedSlots.map((slot) => (
+            {props.toConfirm.map((slot) => (
               <li>
                 <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>
                   {messages.download[slot]}
@@ -164,7 +162,7 @@ const ConfirmationStatus = (props: Props) => {
         <Notice kind="warning" title={messages.link.sendBack.forOfficer(head.name)}>
           <p class="as-typed">“{head.returned}”</p>
           <p>
-            <a href={routes.nominationDetails(nomination.id)}>{messages.change}</a>
+            <a href={textEditPath(nomination)}>{messages.change}</a>
           </p>
         </Notice>
       )}
@@ -176,11 +174,9 @@ const ConfirmationStatus = (props: Props) => {
       {missing.length > 0 && (
         <Notice kind="info" title={messages.missingTitle}>
           <ul>
-            {missing.map(({ part, key, label }) => (
+            {missing.map((answer) => (
               <li>
-                <a href={`${routes.nominationDetails(nomination.id)}?part=${part}#${key}`}>
-                  {label[language]}
-                </a>
+                <a href={missingAnswerPath(nomination.id, answer)}>{answer.label[language]}</a>
               </li>
             ))}
           </ul>

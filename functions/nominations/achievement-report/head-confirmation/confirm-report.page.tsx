@@ -1,7 +1,4 @@
-import {
-  type GeneratedSlot,
-  generatedSlots,
-} from "../../../../schemas/catalogue/documents/slots.ts";
+import type { GeneratedSlot } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
 import { Button } from "../../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
@@ -20,6 +17,7 @@ type Props = {
   /** Name of the person who prepared the documents. */
   readonly preparedBy: string;
   readonly documents: Readonly<Record<GeneratedSlot, LetterDocument>>;
+  readonly toConfirm: readonly GeneratedSlot[];
   /** Hash of the displayed text. */
   readonly seen: string;
   readonly status: "done" | "open" | "sealed" | "unfinished";
@@ -79,7 +77,9 @@ export const ConfirmReportPage = (props: Props) => {
       )}
       <PageHead
         title={status === "open" ? messages.title : unit}
-        {...(status === "open" && { lead: messages.lead(preparedBy, unit) })}
+        {...(status === "open" && {
+          lead: messages.lead(preparedBy, unit, props.toConfirm.length === 1),
+        })}
       />
       <div class="card">
         {props.merit !== undefined && (
@@ -90,7 +90,7 @@ export const ConfirmReportPage = (props: Props) => {
         <div lang="vi">
           <SummaryList rows={props.figures.map(toFigureRow)} />
         </div>
-        {generatedSlots.map((slot) => (
+        {props.toConfirm.map((slot) => (
           <Fold title={reportMessages[language].read[slot]}>
             <LetterText paper={documents[slot]} />
           </Fold>

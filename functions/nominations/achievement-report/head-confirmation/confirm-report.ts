@@ -19,6 +19,7 @@ import {
   emptyGeneratedSlots,
   buildSubmissionDocuments,
   hashReportContent,
+  listDocumentsToConfirm,
 } from "../../letters/report-documents.rules.ts";
 import { reportConfirmedMail, reportReturnedMail } from "./report.mails.ts";
 import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
@@ -55,8 +56,11 @@ export async function confirmReport(
     await returnReport(deps, nomination, posted.values.reason);
     return seeOther(pagePathname(pageContext));
   }
-  const facts = await loadDocumentInput(deps, nomination);
-  if (isEditable(nomination) && findMissingReportFields(facts).length === 0) {
+  const [facts, files] = await Promise.all([
+    loadDocumentInput(deps, nomination),
+    deps.nominations.listFiles(nomination.id),
+  ]);
+  if (isEditable(nomination) && findMissingReportFields(facts, files).length === 0) {
     const posted = confirmReportForm(pageContext.language).parse(form);
     if (!posted.values) return showReport(deps, pageContext, nomination, posted);
     const { name: by, email } = nomination.head;
@@ -122,7 +126,7 @@ const showReport = async (
     ? "sealed"
     : emptyGeneratedSlots(dossierFiles).length === 0
       ? "done"
-      : findMissingReportFields(facts).length > 0
+      : findMissingReportFields(facts, dossierFiles).length > 0
         ? "unfinished"
         : "open";
   const changed = refusal === "changed";
@@ -133,6 +137,7 @@ const showReport = async (
     {
       status,
       changed,
+      toConfirm: listDocumentsToConfirm(dossierFiles),
       documents: buildSubmissionDocuments(facts),
       form: unticked ? refusal : confirmReportForm(pageContext.language).blank(),
       returnForm,

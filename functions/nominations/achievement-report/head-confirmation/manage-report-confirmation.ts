@@ -28,6 +28,8 @@ import {
   emptyGeneratedSlots,
   buildSubmissionDocuments,
   hashReportContent,
+  hasOwnReport,
+  listDocumentsToConfirm,
 } from "../../letters/report-documents.rules.ts";
 import { reportAskedMail } from "./report.mails.ts";
 import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
@@ -50,9 +52,12 @@ export async function manageReportConfirmation(
   const canConfirm = findOwnerSeat(viewer, nomination) !== undefined;
   if (method === "GET") return showDocuments(deps, request, nomination, { canConfirm });
 
-  const facts = await loadDocumentInput(deps, nomination);
+  const [facts, files] = await Promise.all([
+    loadDocumentInput(deps, nomination),
+    deps.nominations.listFiles(nomination.id),
+  ]);
   const posted = unitHeadForm(request.pageContext.language, viewer.person, facts.owner).parse(form);
-  const missing = findMissingReportFields(facts);
+  const missing = findMissingReportFields(facts, files);
   const isIncomplete = missing.length > 0 || (await isUnscored(deps, nomination));
   if (!posted.values || isIncomplete || (posted.values.who === "me" && !canConfirm)) {
     return showDocuments(deps, request, nomination, { canConfirm, posted });
@@ -128,7 +133,8 @@ const buildHeadMail = async (
 ): Promise<Mail> => {
   const { season, owner } = await loadDocumentInput(deps, nomination);
   const { name, email, askedBy: by } = head;
-  const confirmedAt = (await deps.nominations.listFiles(nomination.id))
+  const files = await deps.nominations.listFiles(nomination.id);
+  const confirmedAt = files
     .flatMap((file) =>
       file.state === "accepted" && file.confirmed?.email === email ? [file.confirmed.at] : [],
     )
@@ -142,7 +148,13 @@ const buildHeadMail = async (
       to: { id: personId, name, email },
       season: { name: season.name },
     },
-    { by, unit: owner.name, occasion: String(shownVersion), confirmedAt },
+    {
+      by,
+      unit: owner.name,
+      occasion: String(shownVersion),
+      confirmedAt,
+      isLetterOnly: hasOwnReport(files),
+    },
   );
   return {
     ...mail,
@@ -187,8 +199,9 @@ const showDocuments = async (
       nomination,
       canConfirm,
       changed,
-      missing: findMissingReportFields(facts),
+      missing: findMissingReportFields(facts, dossierFiles),
       unscored,
+      toConfirm: listDocumentsToConfirm(dossierFiles),
       documents: buildSubmissionDocuments(facts),
       seen: hashReportContent(nomination, deps.hasher),
       open: emptyGeneratedSlots(dossierFiles),

@@ -18,8 +18,11 @@ export async function printUnsignedDocument(
   nomination: Nomination,
   slot: GeneratedSlot,
 ): Promise<Reply> {
-  const facts = await loadDocumentInput(deps, nomination);
-  if (findMissingReportFields(facts).length > 0)
+  const [facts, files] = await Promise.all([
+    loadDocumentInput(deps, nomination),
+    slot === "submission-letter" ? deps.nominations.listFiles(nomination.id) : [],
+  ]);
+  if (findMissingReportFields(facts, files).length > 0)
     return seeOther(routes.nominationReport(nomination.id));
   const letter = buildSubmissionDocuments(facts)[slot];
   const name = toFileSlug(`${letter.kind} ${nomination.nominee.name}`);

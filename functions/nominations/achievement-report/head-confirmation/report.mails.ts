@@ -17,6 +17,8 @@ type HeadRequest = {
   readonly occasion: string;
   /** When this head confirmed an earlier version. */
   readonly confirmedAt: Instant | undefined;
+  /** The unit uploaded its own report. */
+  readonly isLetterOnly?: boolean;
 };
 
 /**
@@ -25,18 +27,19 @@ type HeadRequest = {
  */
 export const reportAskedMail = (
   facts: NominationMailContext,
-  { by, unit, occasion, confirmedAt }: HeadRequest,
-): Mail =>
-  buildNominationMail(
+  { by, unit, occasion, confirmedAt, isLetterOnly = false }: HeadRequest,
+): Mail => {
+  const documents = isLetterOnly ? "tờ trình" : "báo cáo thành tích và tờ trình";
+  return buildNominationMail(
     facts,
     "report-asked",
     occasion,
-    `${confirmedAt === undefined ? "Xin xác nhận" : "Nội dung đã sửa, xin xác nhận lại"} báo cáo thành tích của ${unit}: ${awardName(facts.nomination)}`,
+    `${confirmedAt === undefined ? "Xin xác nhận" : "Nội dung đã sửa, xin xác nhận lại"} ${isLetterOnly ? "tờ trình" : "báo cáo thành tích"} của ${unit}: ${awardName(facts.nomination)}`,
     [
       paragraph(
         confirmedAt !== undefined
-          ? `Ông/bà đã xác nhận báo cáo thành tích và tờ trình của ${unit} lúc ${formatDateTime(confirmedAt, "vi")}. Sau đó nội dung được sửa, nên lần xác nhận ấy không còn hiệu lực. ${by} xin ông/bà đọc bản mới, rồi xác nhận lại nếu nội dung đúng.`
-          : `${by} đã soạn báo cáo thành tích và tờ trình đề nghị khen thưởng của ${unit}, và cho biết ông/bà là người đứng đầu. Xin mở đường dẫn, đọc, rồi xác nhận nếu nội dung đúng. Xác nhận của ông/bà được ghi nhận qua liên kết; làm trên điện thoại được, không cần tài khoản.`,
+          ? `Ông/bà đã xác nhận ${documents} của ${unit} lúc ${formatDateTime(confirmedAt, "vi")}. Sau đó nội dung được sửa, nên lần xác nhận ấy không còn hiệu lực. ${by} xin ông/bà đọc bản mới, rồi xác nhận lại nếu nội dung đúng.`
+          : `${by} đã soạn ${documents} đề nghị khen thưởng của ${unit}, và cho biết ông/bà là người đứng đầu. Xin mở đường dẫn, đọc, rồi xác nhận nếu nội dung đúng. Xác nhận của ông/bà được ghi nhận qua liên kết; làm trên điện thoại được, không cần tài khoản.`,
       ),
       nominationFactsBlock(facts),
       {
@@ -45,10 +48,11 @@ export const reportAskedMail = (
         url: `${facts.publicUrl}${routes.reportLink(linkTokenPlaceholder)}`,
       },
       paragraph(
-        "Khi ông/bà chưa xác nhận, hai giấy tờ này chưa vào hồ sơ. Nếu ông/bà không phải là người đứng đầu đơn vị, xin bỏ qua thư này.",
+        "Khi ông/bà chưa xác nhận, giấy tờ chưa vào hồ sơ. Nếu ông/bà không phải là người đứng đầu đơn vị, xin bỏ qua thư này.",
       ),
     ],
   );
+};
 
 /**
  * Builds the email that notifies the officers that the confirmed report and letter are in the
@@ -65,7 +69,7 @@ export const reportConfirmedMail = (
     `Đã xác nhận báo cáo và tờ trình: ${facts.nomination.nominee.name}`,
     [
       paragraph(
-        `${by} đã xác nhận báo cáo thành tích và tờ trình. Hai giấy tờ đã có trong hồ sơ; ông/bà làm tiếp các mục còn lại rồi nộp.`,
+        `${by} đã xác nhận. Báo cáo thành tích và tờ trình đã có trong hồ sơ; ông/bà làm tiếp các mục còn lại rồi nộp.`,
       ),
       nominationFactsBlock(facts),
       nominationPageButton(facts, "Mở hồ sơ để làm tiếp"),

@@ -11,6 +11,8 @@ type Props = {
   readonly href: string;
   /** The file's slot in the dossier: "Báo cáo thành tích". */
   readonly slot?: string | undefined;
+  /** Its place among the pages of a document: "Trang 1/2". */
+  readonly position?: string | undefined;
   readonly bytes: number;
   readonly pages?: number | undefined;
   readonly version?: number | undefined;
@@ -28,6 +30,7 @@ export const FileRow = ({
   name,
   href,
   slot,
+  position,
   bytes,
   pages,
   version,
@@ -40,6 +43,7 @@ export const FileRow = ({
   const messages = uiMessages[language];
   const target = newTab ? "_blank" : undefined;
   const facts = [
+    position,
     formatFileSize(bytes, language),
     pages === undefined ? undefined : messages.pages(pages),
     version === undefined ? undefined : messages.version(version),

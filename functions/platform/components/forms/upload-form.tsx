@@ -1,5 +1,5 @@
 import { uiMessages } from "../../messages/ui.messages.ts";
-import { Button } from "./button.tsx";
+import { Button, type ButtonKind } from "./button.tsx";
 import { usePageContext } from "../use-page-context.ts";
 
 /** A presigned POST form with which the browser uploads directly to S3. */
@@ -13,7 +13,11 @@ export type PresignedUploadForm = {
 type Props = {
   /** Identifies the upload. Must be unique on the page. */
   readonly name: string;
+  /** What is uploaded. Only screen readers get it, so a heading should say the same. */
   readonly label: string;
+  /** The text of the button that opens the picker. */
+  readonly chooseLabel?: string | undefined;
+  readonly kind?: ButtonKind;
   /** The file types that the picker offers. Defaults to all types allowed in a dossier. */
   readonly accept?: string;
   readonly form: PresignedUploadForm;
@@ -34,6 +38,8 @@ const defaultAccept =
 export const UploadForm = ({
   name,
   label,
+  chooseLabel,
+  kind = "secondary",
   accept = defaultAccept,
   form,
   submitLabel,
@@ -49,6 +55,7 @@ export const UploadForm = ({
       enctype="multipart/form-data"
       data-upload=""
       data-at-once={messages.uploadsAtOnce}
+      data-not-shrunk={messages.uploadNotShrunk}
       data-uploading={messages.uploading}
       data-uploaded={messages.uploaded}
       data-failed={messages.uploadFailed}
@@ -63,8 +70,9 @@ export const UploadForm = ({
       ))}
       {/* S3 substitutes the file name here, unless the script already has. */}
       <input type="hidden" name="x-amz-meta-name" value="${filename}" />
-      <label class="hidden" for={`${name}-file`}>
-        {label}
+      <label class={`button ${kind}`} for={`${name}-file`}>
+        {chooseLabel ?? messages.uploadChoose}
+        <span class="hidden">: {label}</span>
       </label>
       {/* S3 ignores fields after the file, so the file comes last. */}
       <input type="file" id={`${name}-file`} name="file" accept={accept} required />

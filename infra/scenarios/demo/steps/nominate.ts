@@ -59,7 +59,7 @@ export const draftNomination = async (
   });
   if (started.status >= 400) throw new Error(`Starting nomination ${id} failed: ${started.text}`);
   const details = `/nominations/${id}/details`;
-  const page = new URL(started.url).pathname === details ? started : await officer.open(details);
+  const page = await officer.open(details);
   if (!page.forms.some(postsTo(page, details))) return id;
   const { achievements, earlierAwards, merit, report } = nomination;
   const texts = { achievements, earlierAwards, ...(merit !== undefined && { merit }) };

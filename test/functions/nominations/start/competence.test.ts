@@ -149,6 +149,6 @@ describe("a cooperative's officer", () => {
   it("can start the titles that a season opens to cooperatives, and no others", async () => {
     const { request } = await fixture({ openToCooperatives: ["WORKER_ADV"] });
     expect((await request({ ...form, award: "FIGHTER_BASE" }, "POST")).status).toBe(422);
-    expect((await request(form, "POST")).location).toBe(`/nominations/${form.id}/details`);
+    expect((await request(form, "POST")).location).toBe(`/nominations/${form.id}`);
   });
 });

@@ -3,7 +3,10 @@ import { startNomination } from "../../../../functions/nominations/start/start-n
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
+import { awardConditionsOn } from "../../../../schemas/catalogue/awards/conditions.ts";
+import { officerFixture } from "../../../support/officer-fixture.ts";
+import { registryInMemory } from "../../../support/registry-in-memory.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { officerRoutes } from "../../../support/officer-routes.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { seedScale } from "../scores/scale-fixture.ts";
@@ -18,7 +21,7 @@ const startForm = {
 };
 
 describe("starting a nomination", () => {
-  it("offers the awards of an open season, and explains why a closed one is unavailable", async () => {
+  it("offers the awards of an open season, and leaves out a closed one", async () => {
     const { ask, setNow } = await officerRoutes();
     const open = await ask("start");
     expect(open.links.map(({ href }) => href)).toContain(
@@ -27,14 +30,61 @@ describe("starting a nomination", () => {
     setNow("2022-12-16T02:00:00.000Z");
     const closed = await ask("start");
     expect(closed.links.filter(({ href }) => href.includes("award="))).toEqual([]);
-    expect(closed.text).toContain("15/12/2022");
+    expect(closed.text).toContain("không có đợt xét nào");
+    expect(closed.text).not.toContain("Năm 2022");
   });
 
-  it("lists the documents to prepare, excluding those that the system generates", async () => {
+  it("lists an award once with its conditions, and asks for the season if several offer it", async () => {
+    const deps = officerFixture();
+    const annual = (await deps.registry.findSeason("nam-2022"))!;
+    const second = { ...annual, id: "dot-xuat", name: "Đột xuất", awards: ["MERIT_CHAIR"] };
+    const registry = registryInMemory({ ...sampleRegistry, seasons: [annual, second] });
+    const start = async (query: string, form?: Record<string, string>) =>
+      parsePage(
+        await startNomination(
+          { ...deps, registry },
+          aSignedInRequest(signedInAs("hoa"), {
+            query: new URLSearchParams(query),
+            ...(form && { method: "POST", form: new URLSearchParams(form) }),
+          }),
+        ),
+      );
+    const { links, tasks } = await start("");
+    expect(links.filter(({ href }) => href.includes("MERIT_CHAIR"))).toEqual([
+      { text: "Bằng khen của Chủ tịch", href: "/nominations/new?award=MERIT_CHAIR" },
+    ]);
+    expect(tasks).toContain("Cờ thi đuaDẫn đầu cụm thi đua, được cụm bình xét, suy tôn.");
+    expect((await start("award=FLAG_VCA")).html).toContain(
+      'hidden" name="season" value="nam-2022"',
+    );
+
+    const { season: _unchosen, ...form } = startForm;
+    const refused = await start("award=MERIT_CHAIR", form);
+    expect([refused.status, refused.labelled("Họ và tên")?.getAttribute("value")]).toEqual([
+      422,
+      form.personName,
+    ]);
+    expect(refused.alerts.join()).toContain("Chọn đợt xét");
+    const nameless = await start("award=MERIT_CHAIR", {
+      ...form,
+      season: second.id,
+      personName: "",
+    });
+    expect(nameless.labelled("Đột xuất")?.hasAttribute("checked")).toBe(true);
+    await start("award=MERIT_CHAIR", { ...form, season: second.id });
+    expect((await deps.nominations.find(form.id))?.seasonId).toBe(second.id);
+  });
+
+  it("states the conditions of the day", () => {
+    expect(awardConditionsOn("TEAM_ADV", "2023-12-31").vi).not.toContain("70%");
+    expect(awardConditionsOn("TEAM_ADV", "2024-01-01").vi).toContain("70%");
+  });
+
+  it("lists the documents to prepare, and says which can be generated", async () => {
     const { ask } = await officerRoutes();
     const { html } = await ask("start", { query: "season=nam-2022&award=FLAG_VCA" });
     expect(html).toContain("<li>Biên bản bình xét của đơn vị</li>");
-    expect(html).not.toContain("<li>Báo cáo thành tích</li>");
+    expect(html).toContain("Chưa có báo cáo thành tích, tờ trình thì hệ thống soạn giúp");
   });
 
   it("asks for no score sheet where the cluster scores by its own criteria", async () => {
@@ -57,7 +107,7 @@ describe("starting a nomination", () => {
       ask("start", { form: startForm }),
     ]);
     expect(both.map(({ location }) => location)).toEqual(
-      [1, 2].map(() => `/nominations/${startForm.id}/details`),
+      [1, 2].map(() => `/nominations/${startForm.id}`),
     );
     expect((await nominations.listByOwner("htx-po-ko")).items).toHaveLength(2);
     expect(await nominations.find(startForm.id)).toMatchObject({

@@ -8,8 +8,8 @@ describe("submitting", () => {
     const page = await ask("submit");
     expect(page.buttons).toEqual([]);
     const hrefs = page.links.map(({ href }) => href);
-    expect(hrefs).toContain(`/nominations/${id}/details#achievements`);
-    expect(hrefs).toContain(`/nominations/${id}/files#minutes`);
+    expect(hrefs).toContain(`/nominations/${id}/details?part=merit`);
+    expect(hrefs).toContain(`/nominations/${id}#minutes`);
     expect((await ask("submit", { form: { seen: "1" } })).status).toBe(422);
   });
 

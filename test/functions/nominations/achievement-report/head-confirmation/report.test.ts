@@ -8,7 +8,7 @@ import { manageReportConfirmation } from "../../../../../functions/nominations/a
 import { confirmReport } from "../../../../../functions/nominations/achievement-report/head-confirmation/confirm-report.ts";
 import { unitHeadForm } from "../../../../../functions/nominations/achievement-report/head-confirmation/unit-head.rules.ts";
 import type { Organisation } from "../../../../../schemas/registry/registry.ts";
-import { aDraft } from "../../../../support/a-nomination.ts";
+import { aDraft, anAcceptedFile } from "../../../../support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../../../../support/a-request.ts";
 import { anId } from "../../../../support/a-session.ts";
 import { deskFixture } from "../../../../support/desk-fixture.ts";
@@ -76,6 +76,26 @@ const reportLinkRequest = linkRequestBuilder("report");
 const openLink = async (token: string, fields?: Record<string, string>) =>
   parsePage(await confirmReport(deps, reportLinkRequest(token, fields)));
 const tokens = () => deps.mailedTokens("report");
+
+it("generates the letter from the merit line alone, if the unit uploaded its report", async () => {
+  const before = (await deps.nominations.find(id))!;
+  const files = [anAcceptedFile(id, "achievement-report")];
+  await deps.nominations.save({ before, after: before, events: [], files });
+  const offer = (await callPage(showDossier)).links.find(({ text }) => text.startsWith("Chưa có?"));
+  expect(offer?.href).toBe(`${nominationPath}/details?part=merit&next=report#merit`);
+  const fields = { part: "merit", next: "report", merit: "Liên kết 45 hộ nuôi ong" };
+  expect((await callPage(describeNomination, fields)).location).toBe(`${nominationPath}/report`);
+  await callPage(manageReportConfirmation, director);
+  const [token = ""] = tokens();
+  const page = await openLink(token);
+  expect(page.text).toMatch(/Đọc tờ trình.*Liên kết 45 hộ nuôi ong/u);
+  expect(page.text).not.toContain("Đọc báo cáo");
+  await openLink(token, { seen: readSeenField(page), consent: "yes" });
+  expect((await generatedDocuments()).map(({ name }) => name).toSorted()).toEqual([
+    "Tờ trình.pdf",
+    "achievement-report.pdf",
+  ]);
+});
 
 it("refuses to email another head for a unit that is not admitted yet", () => {
   const waiting = { joining: {} as NonNullable<Organisation["joining"]> };

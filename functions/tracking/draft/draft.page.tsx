@@ -1,0 +1,126 @@
+import { needsOnlyMerit, shortAwardName } from "../../../schemas/catalogue/awards.ts";
+import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
+import { meritMessages } from "../../nominations/achievement-report/merit.messages.ts";
+import { hasOnlyMeritLine } from "../../nominations/achievement-report/merit.rules.ts";
+import { UploadStatusNotice } from "../../nominations/documents/collect-files.page.tsx";
+import type { SlotEntry } from "../../nominations/dossier/checklist.rules.ts";
+import { nominationMessages } from "../../nominations/dossier/nomination.messages.ts";
+import { ConfirmedTextNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
+import { UnlistedNotice } from "../../nominations/dossier/view/unlisted.page.tsx";
+import { UnpledgedNotice } from "../../nominations/dossier/view/unpledged.page.tsx";
+import { findConfirmingHead } from "../../nominations/letters/report-documents.rules.ts";
+import { Fold } from "../../platform/components/fold.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { UploadExpiryNote } from "../../platform/components/forms/upload-form.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { StageDots } from "../../platform/components/stage-track.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { Form, FormFields } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { NominationFacts } from "../nomination-facts.page.tsx";
+import { ActionNotice, MissedSeasonNotice } from "../status.page.tsx";
+import { FactConfirmationSection } from "../written-facts.page.tsx";
+import { type DraftDocumentsProps, DraftSlot } from "./draft-slot.page.tsx";
+import { draftMessages } from "./draft.messages.ts";
+
+type Props = DraftDocumentsProps & {
+  readonly refresh: { readonly seconds: number; readonly to: string } | undefined;
+  readonly meritForm: FormState;
+  /** Hash of the stored merit line, for detecting concurrent edits. */
+  readonly seen: string;
+};
+
+export const DraftPage = (props: Props) => {
+  const { language } = usePageContext();
+  const { nomination, season, checklist, is, refresh, hasMissedSeason } = props;
+  const messages = draftMessages[language];
+  const required = checklist.slots.filter((entry) => entry.required).toSorted(reportFirst);
+  const missing = required.find(({ filled, state }) => !filled && state !== "asked");
+  // A notice at the top then has the page's one primary button, or says that nothing can be done.
+  const isBlocked = hasMissedSeason || props.unpledged.length > 0;
+  const lead = needsOnlyMerit(nomination.award) ? messages.meritOnlyLead : messages.lead;
+  return (
+    <Layout title={nomination.nominee.name} script="upload" {...(refresh && { refresh })}>
+      <ActionNotice {...props} />
+      <UploadStatusNotice uploadStatus={props.uploadStatus} />
+      <PageHead
+        title={nomination.nominee.name}
+        caption={`${shortAwardName(nomination.award)[language]} · ${season.name}`}
+        lead={hasMissedSeason ? undefined : lead(formatLongDate(season.closes, language))}
+      />
+      {hasMissedSeason && <MissedSeasonNotice {...props} />}
+      <UnlistedNotice unit={props.owner} />
+      <UnpledgedNotice obstacles={props.unpledged} canRegister={!is.writer} hasDraft />
+      <UploadExpiryNote />
+      {required.map((entry) => (
+        <DraftSlot {...props} entry={entry} isNext={entry === missing && !isBlocked} />
+      ))}
+      <OptionalDocuments {...props} />
+      {/* The page reloads itself while a file is checked, which would interrupt the typing. */}
+      {!refresh && (
+        <MeritForm {...props} isNext={!isBlocked && required.every(({ filled }) => filled)} />
+      )}
+      {(!hasOnlyMeritLine(nomination) || nomination.scoreSheet) && (
+        <div class="card">
+          <NominationFacts {...props} />
+        </div>
+      )}
+      <FactConfirmationSection {...props} />
+      <p class="facts">
+        <StageDots current={0} count={props.trackSteps.length} />
+        {messages.notSubmitted}
+      </p>
+      <p>
+        <a href={routes.nominationWithdraw(nomination.id)}>
+          {nominationMessages[language].discard}
+        </a>
+      </p>
+    </Layout>
+  );
+};
+
+/** Whether there is a report decides what the letter and the merit line need. */
+const reportFirst = (one: SlotEntry, other: SlotEntry) =>
+  Number(other.slot === "achievement-report") - Number(one.slot === "achievement-report");
+
+const OptionalDocuments = (props: Props) => {
+  const { language } = usePageContext();
+  const optional = props.checklist.slots.filter(({ required }) => !required);
+  const isUsed = ({ slot, state }: SlotEntry) =>
+    state !== "optional" || slot === props.uploadStatus?.slot;
+  return optional.length === 0 ? null : (
+    <div class="card">
+      <Fold
+        title={draftMessages[language].optional}
+        result={optional.map(({ slot }) => slots[slot][language]).join(" · ")}
+        open={optional.some(isUsed)}
+      >
+        {optional.map((entry) => (
+          <DraftSlot {...props} entry={entry} isNext={false} />
+        ))}
+      </Fold>
+    </div>
+  );
+};
+
+const MeritForm = ({
+  nomination,
+  files,
+  meritForm,
+  seen,
+  isNext,
+}: Props & { readonly isNext: boolean }) => (
+  <Form form={meritForm} action={routes.nominationDetails(nomination.id)}>
+    <input type="hidden" name="part" value="merit" />
+    <input type="hidden" name="seen" value={seen} />
+    {hasOnlyMeritLine(nomination) && (
+      <ConfirmedTextNotice confirmedBy={findConfirmingHead(files)} />
+    )}
+    <FormFields form={meritForm} />
+    <Button kind={isNext ? "primary" : "secondary"}>
+      {meritMessages[usePageContext().language].saveAndCheck}
+    </Button>
+  </Form>
+);

@@ -1,0 +1,30 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import { editMeritForm } from "../../nominations/achievement-report/part-form.rules.ts";
+import { serializeStoredPart } from "../../nominations/achievement-report/stored-part.rules.ts";
+import { prepareUploads } from "../../nominations/documents/show-upload-page.ts";
+import type { SignedInRequest } from "../../platform/page.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { NominationView } from "../status.rules.ts";
+import { DraftPage } from "./draft.page.tsx";
+
+/** Shows a draft to its author, as the page on which its documents are uploaded. */
+export async function showDraft(
+  deps: Pick<Deps, "files" | "hasher" | "publicUrl">,
+  { pageContext, query }: SignedInRequest,
+  view: NominationView,
+): Promise<Reply> {
+  const { nomination, season, files, checklist } = view;
+  const uploads = await prepareUploads(deps, query, {
+    id: nomination.id,
+    returnPath: routes.nomination(nomination.id),
+    files,
+    slots: checklist.slots.filter(({ filled, byScale }) => !filled && !byScale),
+  });
+  return htmlReply(pageContext, DraftPage, {
+    ...view,
+    ...uploads,
+    meritForm: editMeritForm(pageContext.language, nomination),
+    seen: deps.hasher(serializeStoredPart("merit", nomination, season.year)),
+  });
+}
