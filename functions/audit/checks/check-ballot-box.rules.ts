@@ -8,7 +8,11 @@ import {
   votersDigest,
   findBallotBoxProblem,
 } from "../../votes/results/check-ballots.rules.ts";
-import { roundCandidates, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import {
+  remainingCandidates,
+  roundVoters,
+  withdrawnIds,
+} from "../../../schemas/rules/votes/rounds.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 /** The contents of a counted round's ballot box, as read for an audit. */
@@ -87,15 +91,19 @@ const diffVoters = (
 ): string[] => {
   const votersById = new Map(roundVoters(session, round).map((voter) => [voter.personId, voter]));
   const unknownVoters = markers.filter((personId) => !votersById.has(personId)).length;
+  // A ballot has an answer on a withdrawn nominee only if it was cast before the withdrawal.
+  const withdrawn = withdrawnIds(session, round);
   const eligibleNominees = markers.map((personId) => {
     const recused = votersById.get(personId)?.recusedFrom ?? [];
     return joinNominationIds(
-      roundCandidates(session, round).filter(
+      remainingCandidates(session, round).filter(
         (candidate) => !recused.includes(candidate.nominationId),
       ),
     );
   });
-  const answered = ballots.map(({ answers }) => joinNominationIds(answers));
+  const answered = ballots.map(({ answers }) =>
+    joinNominationIds(answers.filter(({ nominationId }) => !withdrawn.has(nominationId))),
+  );
   const unrecorded = successions.filter(
     ({ personId, at }) =>
       !session.passed?.some((handover) => handover.personId === personId && handover.at === at),

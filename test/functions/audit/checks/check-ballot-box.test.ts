@@ -91,6 +91,21 @@ describe("checkBallotBox", () => {
     }
   });
 
+  it("accepts ballots that were cast before and after a nominee withdrew", () => {
+    const { nominationId } = session.candidates[0]!;
+    const withdrawn = [{ nominationId, round: 1, at: result.countedAt }];
+    const mixed = ballots.map((ballot, index) => ({
+      ...ballot,
+      answers: ballot.answers.filter((answer) => index < 2 || answer.nominationId !== nominationId),
+    }));
+    const check = (checked: typeof session) =>
+      checkBallotBox(checked, result, { ...found, ballots: mixed }, sha256Hex).differences;
+    expect(check({ ...session, withdrawn })).toEqual([]);
+    expect(check(session)).toContain(
+      "the nominees on the ballots differ from those the marked voters may vote on",
+    );
+  });
+
   it("detects a moved marker from the ballots' answers when an older result has no voter digest", () => {
     const { voters: _voters, ...older } = result;
     const markers = ["voter-6", "voter-2", "voter-3", "voter-4", "voter-5"];
