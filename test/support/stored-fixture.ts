@@ -182,7 +182,7 @@ export const realStores = (clock: Clock) => {
     hooks: dynamoWebhooks(table),
     pendingHeads: dynamoPendingHeads(table),
     nominations: dynamoNominations(table),
-    peopleLists: dynamoPeopleLists(table),
+    peopleLists: dynamoPeopleLists(table, clock),
     registry: dynamoRegistry(table, clock),
     importRegistryFile: createRegistryImporter(table, clock, access),
     importedAwards: dynamoImportedAwards(table, access.check),

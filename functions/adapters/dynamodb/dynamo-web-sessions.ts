@@ -128,7 +128,9 @@ export const dynamoWebSessions = (
           };
           if (count >= maxPerHour) return false;
           if (count > 0 && maxPerHour - count > minRoomToIncrement) {
-            await table.write([{ at: key, set: { expires }, add: { count: 1, version: 1 } }]);
+            // The row may have expired and been deleted since it was read.
+            const set = { expires, ttl: toEpochSeconds(expires) };
+            await table.write([{ at: key, set, add: { count: 1, version: 1 } }]);
             return ((await table.get(AttemptCounter, key))?.count ?? 0) <= maxPerHour;
           }
           const next = { count: count + 1, expires, version: (before?.version ?? 0) + 1 };

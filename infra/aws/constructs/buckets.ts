@@ -11,6 +11,7 @@ import {
   type IBucket,
 } from "aws-cdk-lib/aws-s3";
 import { Construct } from "constructs";
+import { uploadLifecycle } from "../../upload-lifecycle.ts";
 import { writeOncePrefixes } from "../write-once-prefixes.ts";
 
 interface BucketsProps {
@@ -64,12 +65,12 @@ export class Buckets extends Construct {
       lifecycleRules: [
         {
           id: "uploads are kept under dossiers/ once checked",
-          prefix: "incoming/",
-          expiration: Duration.days(7),
-          noncurrentVersionExpiration: Duration.days(1),
+          prefix: uploadLifecycle.prefix,
+          expiration: Duration.days(uploadLifecycle.currentDays),
+          noncurrentVersionExpiration: Duration.days(uploadLifecycle.noncurrentDays),
           abortIncompleteMultipartUploadAfter: Duration.days(1),
         },
-        { prefix: "incoming/", expiredObjectDeleteMarker: true },
+        { prefix: uploadLifecycle.prefix, expiredObjectDeleteMarker: true },
       ],
     });
     enableEventBridge(this.dossiers);

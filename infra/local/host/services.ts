@@ -1,6 +1,7 @@
 import type { KeyObject } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { uploadLifecycle } from "../../upload-lifecycle.ts";
 import type { Access } from "../access.ts";
 import type { VirtualClock } from "./clock.ts";
 import { type DynamodbEmulator, startDynamodb } from "../emulators/dynamodb/start-dynamodb.ts";
@@ -11,6 +12,7 @@ import { startMail } from "../emulators/mail/start-mail.ts";
 import type { Buckets } from "../emulators/s3/storage/buckets.ts";
 import { startS3 } from "../emulators/s3/start-s3.ts";
 import { withSavedPorts } from "./data-folder/state-files.ts";
+import { deleteExpiredItems, scheduleExpiry } from "./expiry.ts";
 import { localConfig } from "./local-config.ts";
 import { describeError, StartFailure } from "../errors.ts";
 import { endpointVariables, type Endpoints, readIndexLag, type ServiceName } from "./settings.ts";
@@ -46,7 +48,11 @@ type Services = {
 };
 
 const buckets: Buckets = {
-  dossiers: { name: localConfig.buckets.dossiers, notifyPrefixes: ["incoming/"] },
+  dossiers: {
+    name: localConfig.buckets.dossiers,
+    notifyPrefixes: ["incoming/"],
+    lifecycle: uploadLifecycle,
+  },
   decisions: { name: localConfig.buckets.decisions, objectLock: true, notifyPrefixes: [] },
 };
 
@@ -116,6 +122,13 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
       access,
       invoke: callTask,
       port,
+    }),
+  );
+
+  cleanup.use(
+    scheduleExpiry(clock, async (signal) => {
+      s3?.applyLifecycle();
+      await deleteExpiredItems({ url: urlOf("dynamodb", dynamodb), access }, clock.now(), signal);
     }),
   );
 

@@ -27,6 +27,7 @@ export const startTestStore = async (options: Options = {}) => {
     folder,
     url: store.url,
     close: store.close,
+    applyLifecycle: store.applyLifecycle,
     advance: (milliseconds: number) => {
       time.offset += milliseconds;
     },

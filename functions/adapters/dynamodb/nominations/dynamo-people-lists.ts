@@ -1,6 +1,7 @@
 import { DossierFile } from "../../../../schemas/files/dossier.ts";
 import { ListedPerson, PeopleList } from "../../../../schemas/nominations/people-list.ts";
 import type { PeopleListStore } from "../../../ports/nominations/nominations.ts";
+import type { Clock } from "../../../ports/system.ts";
 import { padTo6, type ItemKey } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
@@ -24,7 +25,7 @@ const ttlSeconds = 180 * 86_400;
 const batchSize = 50;
 
 /** Creates the DynamoDB store for lists of people, with one partition per list. */
-export const dynamoPeopleLists = (table: WorkTable): PeopleListStore => {
+export const dynamoPeopleLists = (table: WorkTable, clock: Clock): PeopleListStore => {
   const timeToLive = ({ at }: Pick<PeopleList, "at">) => ({
     ttl: Math.floor(Date.parse(at) / 1000) + ttlSeconds,
   });
@@ -41,7 +42,11 @@ export const dynamoPeopleLists = (table: WorkTable): PeopleListStore => {
       await table.write([{ put, when: "absent" }]);
     },
 
-    find: (id) => table.get(PeopleList, listKeys.peopleList(id)),
+    // TTL deletes late and in any order, so an expired list may have lost some of its people.
+    find: async (id) => {
+      const list = await table.get(PeopleList, listKeys.peopleList(id));
+      return list && timeToLive(list).ttl * 1000 > Date.parse(clock.now()) ? list : undefined;
+    },
 
     listPeople: (id) =>
       table.queryAll(ListedPerson, { partition: listKeys.peopleList(id).PK, prefix: "PERSON#" }),

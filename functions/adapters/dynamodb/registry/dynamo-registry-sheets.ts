@@ -5,7 +5,7 @@ import {
   RegistryImport,
   type UnitWithOfficers,
 } from "../../../../schemas/registry/registry-sheet.ts";
-import { isInForce } from "../../../../schemas/values/dates.ts";
+import { addSeconds, isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { RegistrySheetStore } from "../../../ports/registry/seat-changes.ts";
@@ -17,8 +17,11 @@ import { buildRoleQuery, SeatListRow } from "./registry-writes.ts";
 import { buildSheetPartWrites, applyPendingSheetParts } from "./sheet-parts.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** An unconfirmed import expires after this long. A committed one is fully written long before. */
-const ttlSeconds = 30 * 86_400;
+/** An import can be confirmed for this long. */
+const validSeconds = 30 * 86_400;
+
+/** Longer, so that an import that is confirmed at the last moment can still be written. */
+const ttlSeconds = validSeconds + 7 * 86_400;
 
 /** Parts per transaction, which is limited to 4 MB. */
 const batchSize = 50;
@@ -133,7 +136,13 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
       await table.write([{ put: { ...keys.sheet(sheet.id), ttl, ...sheet, state: "checked" } }]);
     },
 
-    find: (id) => table.get(RegistryImport, keys.sheet(id)),
+    // TTL deletes late and in any order, so an expired import may have lost some of its parts.
+    find: async (id) => {
+      const sheet = await table.get(RegistryImport, keys.sheet(id));
+      const isExpired =
+        sheet?.state === "checked" && addSeconds(sheet.at, validSeconds) <= clock.now();
+      return isExpired ? undefined : sheet;
+    },
 
     commit: (sheet, event) =>
       writeWithSeatLog(

@@ -9,6 +9,7 @@ import { createEventNotifier, type OnCreated } from "./event-notifier.ts";
 import { errorResponse, writeS3Response, type S3Response } from "./s3-response.ts";
 import { drain, createBodySource, type BodySource } from "./body-source.ts";
 import type { Bucket, Buckets } from "./storage/buckets.ts";
+import { applyLifecycle } from "./storage/lifecycle.ts";
 import { prepareStoreFolders, removeOrphanedFiles } from "./storage/object-files.ts";
 import { createObjectStore } from "./storage/object-store.ts";
 import { corsHeaders, dispatchS3Request, type S3Deps } from "./dispatch.ts";
@@ -42,7 +43,7 @@ export const startS3 = async ({
   port = 0,
   idleTimeoutMs = 20_000,
   retryDelayMs = 500,
-}: Options): Promise<Emulator> => {
+}: Options): Promise<Emulator & { readonly applyLifecycle: () => void }> => {
   const folders = prepareStoreFolders(folder);
   const database = openVersionIndex(folders.index);
   removeOrphanedFiles(folders, database);
@@ -87,6 +88,10 @@ export const startS3 = async ({
 
   return {
     url: `http://127.0.0.1:${portOf(server.address())}`,
+    applyLifecycle: () => {
+      for (const bucket of Object.values(buckets))
+        applyLifecycle(database, store, bucket, clock.now());
+    },
     close: async () => {
       notifier?.stop();
       server.close();

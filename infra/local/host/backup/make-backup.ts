@@ -2,7 +2,7 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync } from "nod
 import { dirname, join, resolve } from "node:path";
 import { backup, DatabaseSync } from "node:sqlite";
 import { assertFolderUsable } from "../data-folder/data-folder.ts";
-import { StartFailure } from "../../errors.ts";
+import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { endpointVariables } from "../settings.ts";
 import { assertWritable } from "../data-folder/writable-folder.ts";
 import { listFilesRecursively, writeBackupManifest } from "./contents.ts";
@@ -53,7 +53,12 @@ export const makeBackup = async (
   // databases.
   for (const path of listFilesRecursively(dataDir).filter((file) => !excludedPaths.test(file))) {
     mkdirSync(dirname(join(destination, path)), { recursive: true });
-    copyFileSync(join(dataDir, path), join(destination, path));
+    try {
+      copyFileSync(join(dataDir, path), join(destination, path));
+    } catch (error) {
+      const hasExpired = path.startsWith("s3/objects/") && errorCodeOf(error) === "ENOENT";
+      if (!hasExpired) throw error;
+    }
   }
   return writeBackupManifest(destination, new Date().toISOString());
 };

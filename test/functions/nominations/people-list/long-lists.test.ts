@@ -38,3 +38,15 @@ it("a long list costs no more database work per person than a short one", async 
   for (const metric of ["requests", "items"] as const)
     expect(many[metric] / 72).toBeLessThan((1.2 * few[metric]) / 12);
 });
+
+it("a list is gone after 180 days, although its rows still exist", async () => {
+  const lists = peopleListDriver(deps);
+  const { location } = await lists.upload("hoa", [aPerson(100)]);
+  const sentMs = Date.parse(deps.clock.now());
+  const findAfter = (days: number) => {
+    deps.setNow(new Date(sentMs + days * 86_400_000).toISOString());
+    return deps.peopleLists.find(location?.split("/").at(-1) ?? "");
+  };
+  expect(await findAfter(179)).toBeDefined();
+  expect(await findAfter(180)).toBeUndefined();
+});

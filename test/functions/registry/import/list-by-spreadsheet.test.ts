@@ -215,6 +215,12 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
     expect(await lists.download("lan")).toHaveLength(3);
   });
 
+  it("cannot be confirmed once it has expired, although its rows still exist", async () => {
+    const { path } = await lists.upload("lan", [namYang]);
+    deps.setNow(new Date(Date.parse(deps.clock.now()) + 30 * 86_400_000).toISOString());
+    await expect(lists.review("lan", path, reason)).rejects.toMatchObject({ name: "NotFound" });
+  });
+
   it("is limited to those who manage the province, and an upload is visible only to its sender", async () => {
     await expect(lists.download("hoa")).rejects.toMatchObject({ name: "Forbidden" });
     const { path } = await lists.upload("lan", [namYang]);

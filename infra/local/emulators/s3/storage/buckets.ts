@@ -14,6 +14,11 @@ export type Bucket = {
   readonly retention?: DefaultRetention;
   /** The key prefixes that trigger object-created events; all keys if omitted. */
   readonly notifyPrefixes?: readonly string[];
+  readonly lifecycle?: {
+    readonly prefix: string;
+    readonly currentDays: number;
+    readonly noncurrentDays: number;
+  };
 };
 
 /**
