@@ -78,6 +78,15 @@ const projects: readonly Project[] = [
   },
 ];
 
+/** Runs the S3 adapters' tests on an S3 that we did not write. Only `--mode=minio` has it. */
+const minioProject: Project = {
+  name: "minio",
+  timeoutMs: 300_000,
+  include: ["test/local/s3/{decision-archive,dossier-files,locked-texts,*.minio}.test.ts"],
+  exclude: [],
+  options: { env: { TEST_S3: "minio" } },
+};
+
 /** The projects with files that take a minute. One that started last would leave a core idle. */
 const slowProjects = new Set(["browser", "infra", "journeys", "local"]);
 
@@ -123,7 +132,7 @@ function configureProject(project: Project, leftOut: readonly string[]) {
     name,
     timeoutMs,
     include = [`test/${name}/**/*.test.{ts,tsx}`],
-    exclude = ["**/*.sdk.test.ts"],
+    exclude = ["**/*.{minio,sdk}.test.ts"],
     usesAwsSdk = false,
     options,
   } = project;
@@ -142,7 +151,9 @@ export default defineConfig(({ mode }) => {
   return mergeConfig(common, {
     plugins: [embeddedDatabasePlugin, requestCachePlugin],
     test: {
-      projects: projects.map((project) => configureProject(project, leftOut)),
+      projects: (mode === "minio" ? [minioProject] : projects).map((project) =>
+        configureProject(project, leftOut),
+      ),
       reporters: ["minimal"],
       sequence: { sequencer: SlowFirstSequencer },
     },

@@ -144,7 +144,11 @@ export const s3DossierFiles = (
             fileNameForType(file.name, file.type),
           ),
         }),
-        { expiresIn: viewUrlExpirySeconds },
+        {
+          expiresIn: viewUrlExpirySeconds,
+          // Unlike requests and forms, this signer does not apply the client's clock offset.
+          signingDate: new Date(Date.now() + client.config.systemClockOffset),
+        },
       );
       return toBrowserUrl(url);
     },

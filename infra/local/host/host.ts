@@ -32,6 +32,7 @@ import { assertNotServerFolder, markServerFolder } from "./data-folder/server-fo
 import { startServices } from "./services.ts";
 import {
   endpointVariables,
+  readExternalS3,
   readHelpLine,
   readTrustedProxies,
   createEnvBuilder,
@@ -127,9 +128,11 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
 
   const machines = await ensureMachines(endpoints.states, access);
   const database = inProcessDatabase ? services.dynamodb : undefined;
+  const externalS3 = readExternalS3(env, access);
   const envOf = createEnvBuilder({
     functions,
     access,
+    externalS3,
     machines,
     publicUrl: server.url,
     serverMode,
@@ -176,7 +179,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   runner.resolve(watch ?? functionRunner);
 
   if (seal) {
-    await uploadSealFiles(seal, endpoints.s3, access);
+    await uploadSealFiles(seal, endpoints.s3, access, externalS3);
     await assertSealUsable(seal, invokeOrThrow(invoke));
   }
 

@@ -9,13 +9,20 @@ import type { Emulator } from "../emulators/emulator.ts";
 import { startKms } from "../emulators/kms/start-kms.ts";
 import type { Mailbox } from "../emulators/mail/mailbox.ts";
 import { startMail } from "../emulators/mail/start-mail.ts";
+import type { OnCreated } from "../emulators/s3/event-notifier.ts";
 import type { Buckets } from "../emulators/s3/storage/buckets.ts";
 import { startS3 } from "../emulators/s3/start-s3.ts";
 import { withSavedPorts } from "./data-folder/state-files.ts";
 import { deleteExpiredItems, scheduleExpiry } from "./expiry.ts";
 import { localConfig } from "./local-config.ts";
 import { describeError, StartFailure } from "../errors.ts";
-import { endpointVariables, type Endpoints, readIndexLag, type ServiceName } from "./settings.ts";
+import {
+  endpointVariables,
+  type Endpoints,
+  readExternalS3,
+  readIndexLag,
+  type ServiceName,
+} from "./settings.ts";
 import type { Execution } from "../emulators/states/execution.ts";
 import type { InvokeTask } from "../emulators/states/invoke.ts";
 import { startStates, type StatesEmulator } from "../emulators/states/start-states.ts";
@@ -87,6 +94,9 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
   const urlOf = (name: ServiceName, service: Emulator | undefined) =>
     service?.url ?? externalUrl(name);
 
+  const onCreated: OnCreated = (bucket, key, versionId, size) =>
+    fileReceived({ bucket, key, versionId, size });
+
   const [dynamodb, s3, ses, kms] = await allStarted([
     startUnlessExternal("dynamodb", (port, serviceFolder) =>
       startDynamodb({ folder: serviceFolder, access, tables: tableDefinitions, port, indexLag }),
@@ -98,7 +108,7 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
         access,
         buckets,
         port,
-        onCreated: (bucket, key, versionId, size) => fileReceived({ bucket, key, versionId, size }),
+        onCreated,
       }),
     ),
     startUnlessExternal<Emulator | (Emulator & Mailbox)>(
@@ -113,6 +123,12 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
   ]);
   // The emulator creates its own tables.
   if (!dynamodb) await ensureTables(urlOf("dynamodb", dynamodb), access);
+  const externalS3 = readExternalS3(env, access);
+  if (externalS3) {
+    // Imported lazily, because it loads the SDK.
+    const { attachExternalS3 } = await import("./external-s3.ts");
+    cleanup.use(await attachExternalS3(externalS3, buckets, onCreated));
+  }
   // Started last, because it resumes executions that need the other services.
   const states = await startUnlessExternal("states", (port, serviceFolder) =>
     startStates({

@@ -1,6 +1,7 @@
 import type { FunctionSpec } from "../../../functions/manifest.ts";
 import { type Env, HelpLine, TrustedProxies } from "../../../schemas/runtime/env.ts";
-import type { Access } from "../access.ts";
+import type { ExternalS3 } from "../../../schemas/runtime/external-s3.ts";
+import { type Access, operator } from "../access.ts";
 import { type IndexLag, spreadDelays } from "../emulators/dynamodb/index-lag.ts";
 import type { MachineArns } from "./machines.ts";
 import { localConfig } from "./local-config.ts";
@@ -11,6 +12,7 @@ type EnvironmentSources = {
   readonly functions: Readonly<Record<string, FunctionSpec>>;
   readonly access: Access;
   readonly endpoints: Endpoints;
+  readonly externalS3?: ExternalS3 | undefined;
   readonly machines: MachineArns;
   readonly publicUrl: string;
   /** In server mode, the site has another address and serves the files too. */
@@ -36,6 +38,7 @@ export const createEnvBuilder =
       ...Object.fromEntries(
         serviceNames.map((service) => [endpointVariables[service], sources.endpoints[service]]),
       ),
+      ...(sources.externalS3 && { EXTERNAL_S3: JSON.stringify(sources.externalS3) }),
       AWS_REGION: localConfig.region,
       AWS_ACCESS_KEY_ID: accessKeyId,
       AWS_SECRET_ACCESS_KEY: secretAccessKey,
@@ -106,6 +109,30 @@ export const readIndexLag = (
       `INDEX_LAG_MS is "${text}": it must be a whole number of milliseconds, of at most 9 digits`,
     );
   return Number(text) === 0 ? undefined : { now, nextDelayMs: spreadDelays(Number(text)) };
+};
+
+/** Without keys in the environment it uses the operator's, which suit an S3 that checks none. */
+export const readExternalS3 = (
+  env: Readonly<Record<string, string | undefined>>,
+  access: Access,
+): ExternalS3 | undefined => {
+  const endpoint = env[endpointVariables.s3];
+  if (!endpoint) return undefined;
+  const {
+    AWS_ACCESS_KEY_ID: accessKeyId,
+    AWS_SECRET_ACCESS_KEY: secretAccessKey,
+    AWS_SESSION_TOKEN: sessionToken,
+    AWS_REGION: region = "",
+  } = env;
+  return {
+    endpoint,
+    region: region === "" ? localConfig.region : region,
+    forcePathStyle: true,
+    credentials:
+      accessKeyId && secretAccessKey
+        ? { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) }
+        : access.credentialsFor(operator),
+  };
 };
 
 const serviceNames = ["dynamodb", "s3", "states", "ses", "kms"] as const;

@@ -19,7 +19,12 @@ import { readTableFormat } from "./migrations/table-marker.ts";
 import { localConfig } from "./local-config.ts";
 import { StartFailure } from "../errors.ts";
 import { openSealFolder, readSealSettings } from "./data-folder/seal-folder.ts";
-import { endpointVariables, type ServiceName, createEnvBuilder } from "./settings.ts";
+import {
+  endpointVariables,
+  type ServiceName,
+  createEnvBuilder,
+  readExternalS3,
+} from "./settings.ts";
 import { tableDefinitions } from "./tables.ts";
 
 /** A minimal host that can only verify records. It has no gateway and resumes no pending work. */
@@ -106,6 +111,7 @@ export const startVerificationHost = async (
     functions,
     access,
     endpoints,
+    externalS3: readExternalS3(env, access),
     machines,
     publicUrl: unusedEndpoint,
     seal: readSealSettings(env),

@@ -1,16 +1,14 @@
 import { HeadObjectCommand, ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
 import { s3DecisionArchive } from "../../../functions/adapters/s3/s3-decision-archive.ts";
-import { startTestStore } from "./test-store.ts";
-import { stubS3Environment } from "./stub-s3-environment.ts";
+import { startAdapterStore } from "./adapter-store.ts";
 
 const Bucket = "the-decisions";
 const until = "2092-11-10T03:00:00.000Z";
 const bytes = (text: string) => new TextEncoder().encode(text);
 
 const createArchive = async () => {
-  const store = await startTestStore();
-  stubS3Environment(store);
+  const store = await startAdapterStore();
   return { store, archive: s3DecisionArchive(Bucket) };
 };
 

@@ -8,8 +8,7 @@ import type { UploadForm } from "../../../functions/ports/files.ts";
 import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
 import { anId } from "../../support/a-session.ts";
 import { submitForm } from "./upload-form.ts";
-import { startTestStore } from "./test-store.ts";
-import { stubS3Environment } from "./stub-s3-environment.ts";
+import { isOnMinio, startAdapterStore } from "./adapter-store.ts";
 
 const Bucket = "the-dossiers";
 const home = "http://localhost:3000/nominations/n-1/files";
@@ -21,8 +20,7 @@ const withField = (form: UploadForm, name: string, value: string): UploadForm =>
 
 /** Creates the product's dossier file adapter on a test store, with one upload form. */
 const setUpDossier = async () => {
-  const store = await startTestStore();
-  stubS3Environment(store);
+  const store = await startAdapterStore();
   const files = s3DossierFiles(Bucket, systemRandom);
   const signed = await files.createUploadForm(anId("n", 1), "minutes", home);
   // The page adds the file name that the browser reports.
@@ -58,14 +56,14 @@ describe("an attachment's upload form", () => {
     expect(await stored()).toEqual([]);
   });
 
-  it("works after two hours", async () => {
+  it.skipIf(isOnMinio)("works after two hours", async () => {
     const { store, form, stored } = await setUpDossier();
     store.advance(2 * 3_600_000);
     await submitForm(form, "%PDF");
     expect(await stored()).toHaveLength(1);
   });
 
-  it("expires after twelve hours", async () => {
+  it.skipIf(isOnMinio)("expires after twelve hours", async () => {
     const { store, form, stored } = await setUpDossier();
     store.advance(12 * 3_600_000 + 1000);
     expect((await submitForm(form, "%PDF")).status).toBe(403);

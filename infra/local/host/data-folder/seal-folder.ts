@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
+import type { ExternalS3 } from "../../../../schemas/runtime/external-s3.ts";
 import { VerifyRecordOutput } from "../../../../schemas/audit/verification.ts";
 import { operator, type Access } from "../../access.ts";
 import { localConfig } from "../local-config.ts";
@@ -47,6 +48,7 @@ export const uploadSealFiles = async (
   { path }: SealFolder,
   endpoint: string,
   access: Access,
+  external?: ExternalS3,
 ): Promise<void> => {
   // Imported lazily: a host with the sample seal does not need the S3 client.
   const { DeleteObjectCommand, PutObjectCommand, S3Client } = await import("@aws-sdk/client-s3");
@@ -56,6 +58,7 @@ export const uploadSealFiles = async (
     region: localConfig.region,
     forcePathStyle: true,
     credentials: access.credentialsFor(operator),
+    ...external,
   });
   for (const name of sealFileNames) {
     const object = { Bucket: localConfig.buckets.decisions, Key: `seal/${name}` };
