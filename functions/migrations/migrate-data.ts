@@ -9,12 +9,16 @@ import {
 import * as providers from "../adapters/providers.ts";
 import { deploymentStep } from "../platform/deployment-step.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";
+import { log } from "../platform/logger.ts";
 import { IllegalMove } from "../platform/pure/errors.ts";
 import { step } from "../platform/step.ts";
 import type { DataFormatStore, MigrationOptions } from "../ports/migrations.ts";
 import { planDeployment } from "./plan-deployment.ts";
 
 const dependencies = [providers.dataFormat];
+
+/** CloudFormation accepts a response of at most 4,096 bytes. */
+const maxReturnedWarnings = 5;
 
 /**
  * Migrates the work table to the current data format. A retry resumes at the unfinished page. A new
@@ -46,9 +50,15 @@ export async function migrateData(
   const from = marker.format;
   const options = permittedSigning(input, marker);
   const pending = pendingMigrations(marker).filter((migration) => migration.scope === "table");
+  const warnings: string[] = [];
+  const warn = (text: string) => {
+    log("warn", text, {});
+    warnings.push(text);
+  };
   for (const { name } of pending) {
     const { cursor, ...started } = marker;
     await store.migrate(name, options, {
+      warn,
       position: cursor?.migration === name ? cursor : undefined,
       save: (position) =>
         store.writeMarker({ ...started, cursor: { ...position, migration: name } }),
@@ -57,7 +67,14 @@ export async function migrateData(
     await store.writeMarker(marker);
   }
   await store.writeMarker(finalMarker(input, marker));
-  return { from, to: currentDataFormat, applied: pending.map(({ name }) => name) };
+  return {
+    from,
+    to: currentDataFormat,
+    applied: pending.map(({ name }) => name),
+    ...(warnings.length > 0 && {
+      warnings: { count: warnings.length, first: warnings.slice(0, maxReturnedWarnings) },
+    }),
+  };
 }
 
 /** Decides which format to migrate from, and stores that before any row changes. */

@@ -70,6 +70,7 @@ export const page = <Name extends string>(spec: PageSpec<Name>): HttpHandler =>
   httpHandler({
     name: spec.name,
     middlewares: middlewaresFor(spec),
+    remembersWrites: spec.for !== "everyone",
     run: async (event) => confirmDraftSent(requestOf(event).form, await runPage(spec, event)),
   });
 

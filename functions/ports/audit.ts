@@ -1,4 +1,5 @@
 import type { Checkpoint, ChainHead, LoadedCheckpoint } from "../../schemas/audit/checkpoint.ts";
+import type { Lagging } from "./paging.ts";
 
 /**
  * Returns the SHA-256 fingerprints of the public keys that an audit relies on: for decisions,
@@ -10,7 +11,7 @@ export type AuditKeyFingerprintLoader = () => Promise<
 
 /** Tracks the heads of the hash chains that changed since the last checkpoint. */
 export type PendingHeadStore = {
-  readonly listAll: () => Promise<ChainHead[]>;
+  readonly listAll: () => Lagging<ChainHead[]>;
   /** Removes checkpointed heads from the list, unless they have changed again. */
   readonly markCheckpointed: (heads: readonly ChainHead[]) => Promise<void>;
 };

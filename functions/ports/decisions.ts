@@ -8,7 +8,7 @@ import type { NumberInYear, ProducedDocument } from "../../schemas/documents/pro
 import type { PastAward } from "../../schemas/registry/registry.ts";
 import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
-import type { Page } from "./paging.ts";
+import type { Lagging, Page } from "./paging.ts";
 
 /** Limits on a decision's number that come from outside the table. */
 export type NumberBounds = { readonly above?: number; readonly exactly?: number };
@@ -50,10 +50,10 @@ export type DecisionStore = {
     seasonId: string,
     limit: number,
     cursor?: string,
-  ) => Promise<Page<Decision>>;
+  ) => Lagging<Page<Decision>>;
   /** Lists decisions that are neither published nor cancelled, by due date. */
-  readonly listUnfinished: () => Promise<Decision[]>;
-  readonly listUnfinishedPage: (limit: number, cursor?: string) => Promise<Page<Decision>>;
+  readonly listUnfinished: () => Lagging<Decision[]>;
+  readonly listUnfinishedPage: (limit: number, cursor?: string) => Lagging<Page<Decision>>;
 };
 
 /** Adds the organisation's digital signature to a PDF, covering the whole file. */

@@ -1,6 +1,6 @@
 import type { Mail, MailFailure, MailRecord } from "../../schemas/messaging/mail.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import type { Page } from "./paging.ts";
+import type { Lagging, Page } from "./paging.ts";
 
 /**
  * Sends emails through an outbox, deduplicated by email id. Each email is stored first and stays
@@ -54,29 +54,29 @@ export type UndeliveredMails = ReadonlyMap<
 /** Stores the delivery record of each email: kind, recipient, time and whether it bounced. */
 export type MailRecordStore = {
   /** Lists the emails about a nomination, session or decision. */
-  readonly listBySubject: (subjectId: Id) => Promise<MailRecord[]>;
+  readonly listBySubject: (subjectId: Id) => Lagging<MailRecord[]>;
   /**
    * Lists the emails that bounced, and the first page of `listDelayed`.
    * A bounce stays listed until `resolveBounces` finds a later successful delivery.
    */
-  readonly listUndelivered: (now: Instant) => Promise<UndeliveredMails>;
+  readonly listUndelivered: (now: Instant) => Lagging<UndeliveredMails>;
   /** `listUndelivered` for a page: only the first page of `listFailed`, and whether there is more. */
   readonly listLatestUndelivered: (
     now: Instant,
-  ) => Promise<{ readonly undelivered: UndeliveredMails; readonly isCut: boolean }>;
+  ) => Lagging<{ readonly undelivered: UndeliveredMails; readonly isCut: boolean }>;
   /** Lists one page of the emails that bounced, newest first. */
   readonly listFailed: (
     cursor?: string,
-  ) => Promise<Page<Pick<MailRecord, "failure" | "name" | "state">>>;
+  ) => Lagging<Page<Pick<MailRecord, "failure" | "name" | "state">>>;
   /** Lists the emails that have been queued for over an hour, oldest first. */
-  readonly listDelayed: (now: Instant, cursor?: string) => Promise<Page<Pick<MailRecord, "name">>>;
+  readonly listDelayed: (now: Instant, cursor?: string) => Lagging<Page<Pick<MailRecord, "name">>>;
   /** Returns when the oldest queued email was due. That may be in the future. */
-  readonly findOldestUnsentTime: () => Promise<Instant | undefined>;
+  readonly findOldestUnsentTime: () => Lagging<Instant | undefined>;
   readonly resolveBounces: () => Promise<void>;
   /** Lists the oldest emails held for a person's daily digest, with their content. */
-  readonly listHeldForDigest: (personId: string) => Promise<MailRecord[]>;
+  readonly listHeldForDigest: (personId: string) => Lagging<MailRecord[]>;
   /** Lists the ids of the people who have emails held for a daily digest. */
-  readonly listDigestRecipients: () => Promise<string[]>;
+  readonly listDigestRecipients: () => Lagging<string[]>;
   /** Loads the records with the given ids, omitting those that do not exist. */
   readonly findMany: (mailIds: readonly string[]) => Promise<MailRecord[]>;
   /** Marks an email as bounced. Returns undefined for an unknown id. */

@@ -14,6 +14,8 @@ export type MigrationOptions = Readonly<
 export type MigrationProgress = {
   readonly position: ScanPosition | undefined;
   readonly save: (position: ScanPosition) => Promise<void>;
+  /** Tells the operator of a fault in the data that does not stop the migration. */
+  readonly warn: (text: string) => void;
 };
 
 /** The format marker of the work table, and the table's migrations. */

@@ -1,12 +1,13 @@
 import type { Webhook, ChangeFeedEntry } from "../../schemas/messaging/webhook.ts";
 import type { Instant } from "../../schemas/primitives.ts";
+import type { Lagging } from "./paging.ts";
 
 /** A chronological feed of the events of all nominations. */
 export type ChangeFeed = {
   /** Returns the cursor from which the feed lists events after the given time. */
   readonly getCursorAt: (at: Instant) => string;
   /** Lists one batch of the events after a cursor, up to the time `until`. */
-  readonly listAfter: (cursor: string, until: Instant) => Promise<ChangeFeedEntry[]>;
+  readonly listAfter: (cursor: string, until: Instant) => Lagging<ChangeFeedEntry[]>;
 };
 
 /** Stores the webhook subscriptions through which external systems are notified of changes. */

@@ -104,6 +104,8 @@ export const Mail = z.object({
   mayWait: z.literal(true).optional(),
   /** The held emails that a daily digest includes. They count as delivered once it is sent. */
   heldIds: z.array(z.string()).optional(),
+  /** The times of the news that a daily digest knew from its last minute. */
+  recentNews: z.array(Instant).optional(),
   /** The email is held until this time, and then sent only if its action is still outstanding. */
   notBefore: Instant.optional(),
 });
@@ -132,6 +134,7 @@ export const MailRecord = z.object({
   state: z.enum(["pending", "sent", "joined", "bounced", "dropped"]),
   waiting: Mail.optional(),
   failure: MailFailure.optional(),
+  recentNews: Mail.shape.recentNews,
   /** The email bounced, but a later one reached the same person. */
   madeGood: z.literal(true).optional(),
   /** Older records lack this. */

@@ -49,6 +49,7 @@ export const migrations = [
   { name: "tie-accounts", to: 6, scope: "table" },
   { name: "list-cluster-years", to: 6, scope: "table" },
   { name: "follow-answers", to: 6, scope: "table" },
+  { name: "claim-unique-values", to: 6, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];
@@ -137,5 +138,7 @@ export const MigrateDataOutput = z.object({
   from: PositiveInt,
   to: PositiveInt,
   applied: z.array(z.string()),
+  /** The faults that this attempt found in the data. Its log has all of them. */
+  warnings: z.object({ count: PositiveInt, first: z.array(z.string()) }).optional(),
 });
 export type MigrateDataOutput = z.infer<typeof MigrateDataOutput>;

@@ -40,11 +40,15 @@ export const requestCachePlugin: Plugin = {
     );
     const wrappers = names.map(
       (name) => `
-const ${name}InRequest = (...args) =>
-  requestCache.getRequestScope() ? ${name}(...args) : requestCache.withRequestCache(() => ${name}(...args));
+const ${name}InRequest = (...args) => {
+  if (!requestCache.getRequestScope()) return requestCache.withRequestCache(() => ${name}InRequest(...args));
+  if (args[1]?.method === "GET") ownWrites.markViewOnly();
+  return ${name}(...args);
+};
 export { ${name}InRequest as ${name} };`,
     );
     const cacheImport = `import * as requestCache from "${functionsFolder}platform/request-cache.ts";`;
-    return { code: [unexported, cacheImport, ...wrappers].join("\n"), map: null };
+    const viewImport = `import * as ownWrites from "${functionsFolder}platform/own-writes.ts";`;
+    return { code: [unexported, cacheImport, viewImport, ...wrappers].join("\n"), map: null };
   },
 };

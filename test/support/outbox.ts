@@ -69,6 +69,7 @@ export const fakeOutbox = (
     subject: mail.subject,
     about: mail.about,
     at: sentAt.get(mail.id) ?? clock.now(),
+    ...(mail.recentNews && { recentNews: mail.recentNews }),
     state: bounced.has(mail.id) ? ("bounced" as const) : ("sent" as const),
   });
   const mailRecords: MailRecordStore = {

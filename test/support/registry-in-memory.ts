@@ -28,7 +28,6 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     countUnits: unsupported,
     searchUnits: unsupported,
     listSimilarUnits: unsupported,
-    wasRoleEverHeld: (role) => Promise.resolve(roles.some((item) => item.role === role)),
     searchOfficers: unsupported,
     searchAllUnits: unsupported,
     listFirstSeatsByRole: unsupported,

@@ -161,6 +161,8 @@ export const storedFixture = async (
     },
     /** Takes a snapshot of the tables alone and returns a function that restores it. */
     keepTables: stores.keep,
+    holdIndexes: stores.holdIndexes,
+    releaseIndexes: stores.releaseIndexes,
     close: stores.close,
   });
 };

@@ -31,7 +31,7 @@ export const dynamoChangeFeed = (table: WorkTable): ChangeFeed => ({
   listAfter: async (position, until) => {
     for (const month of monthsBetween(position, until)) {
       const [, id = "", number = ""] = position.split("#");
-      const { items } = await table.query(ChangeFeedEntry, {
+      const { items } = await table.queryLagging(ChangeFeedEntry, {
         index: "byPlace",
         partition: indexPartitions.placeOfChanges(month),
         limit: batchSize,

@@ -149,20 +149,21 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
       return issued.map((pointer) => pointer?.decisionId);
     },
     listAwardRows: (year) =>
-      table.queryAll(PastAward, {
+      table.queryTracked(PastAward, {
         index: "byPlace",
         partition: indexPartitions.placeOfAwards(year),
       }),
     listSummaries: (seasonId) =>
-      table.queryAll(DecisionReference, {
+      table.queryTracked(DecisionReference, {
         ...seasonQuery(seasonId),
         projection: Object.keys(DecisionReference.shape),
       }),
     listPageBySeason: (seasonId, limit, cursor) =>
-      table.query(Decision, { ...seasonQuery(seasonId), limit, cursor }),
-    listUnfinished: () => table.queryAll(Decision, unfinishedQuery),
+      table.queryLagging(Decision, { ...seasonQuery(seasonId), limit, cursor }),
+    listUnfinished: () =>
+      table.queryAllLagging(Decision, { ...unfinishedQuery, isRechecked: true }),
     listUnfinishedPage: (limit, cursor) =>
-      table.query(Decision, { ...unfinishedQuery, limit, cursor }),
+      table.queryLagging(Decision, { ...unfinishedQuery, limit, cursor }),
   };
 };
 

@@ -17,6 +17,7 @@ import {
   StoredSession,
   buildSessionWrites,
   BodySessionsRow,
+  unfinishedSessions,
 } from "./session-items.ts";
 
 /**
@@ -30,11 +31,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
     assembleSession(await table.queryAll(StoredSession, { partition: keys.session(id).PK }));
 
   const projection = Object.keys(SessionSummary.shape);
-  const unfinishedQuery = {
-    index: "byDue",
-    partition: indexPartitions.dueOf("SESSIONS"),
-    projection,
-  } as const;
+  const unfinishedQuery = { ...unfinishedSessions, projection };
   // A national session's sort key starts with a date, and a bloc's with a letter.
   const nationalQuery = { ...unfinishedQuery, prefix: "0", throughPrefix: "9" };
   const seasonQuery = (seasonId: string) => ({
@@ -44,7 +41,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
     projection,
   });
   const listBySeason: SessionStore["listBySeason"] = (seasonId) =>
-    table.queryAll(SessionSummary, seasonQuery(seasonId));
+    table.queryTracked(SessionSummary, seasonQuery(seasonId));
 
   const bodySessionsKey = ({
     seasonId,
@@ -128,11 +125,11 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
     ...createMeetingMethods(table),
     listBySeason,
     listPageBySeason: (seasonId, limit, cursor) =>
-      table.query(SessionSummary, { ...seasonQuery(seasonId), limit, cursor }),
+      table.queryLagging(SessionSummary, { ...seasonQuery(seasonId), limit, cursor }),
 
     listUnfinished: (only) =>
-      table.queryAll(SessionSummary, only ? nationalQuery : unfinishedQuery),
-    listUnfinishedPage: (limit) => table.query(SessionSummary, { ...nationalQuery, limit }),
+      table.queryTracked(SessionSummary, only ? nationalQuery : unfinishedQuery),
+    listUnfinishedPage: (limit) => table.queryLagging(SessionSummary, { ...nationalQuery, limit }),
   };
 };
 

@@ -17,7 +17,7 @@ export const createPublicationMethods = (
 ): Pick<NominationStore, "listObjections" | "listOpenObjections" | "listPublished"> => ({
   listObjections: (id) =>
     table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
-  listOpenObjections: () => table.queryAll(Objection, objectionsQuery),
+  listOpenObjections: () => table.queryAllLagging(Objection, objectionsQuery),
   listPublished: (at, cursor) =>
     table.query(PublishedNomination, {
       partition: keys.published("", "").PK,

@@ -13,9 +13,15 @@ import {
 } from "../../../schemas/rules/votes/session-digests.rules.ts";
 import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
 import { indexPartitions } from "./index-partitions.ts";
+import { buildLeaveWrite } from "./indexes/tracked-lists.ts";
 import { sha256Hex, keys } from "./keys.ts";
 import { buildComparisonWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
+
+export const unfinishedSessions = {
+  index: "byDue",
+  partition: indexPartitions.dueOf("SESSIONS"),
+} as const;
 
 /** Builds the writes for a session: its item, parts, audit heads and report row. */
 export const buildSessionWrites = (session: Session): TableWrite[] => [
@@ -25,13 +31,16 @@ export const buildSessionWrites = (session: Session): TableWrite[] => [
       placePK: indexPartitions.placeOfSessions(session.seasonId),
       placeSK: `${session.opensAt}#${session.id}`,
       ...(isUnfinished(session) && {
-        duePK: indexPartitions.dueOf("SESSIONS"),
+        duePK: unfinishedSessions.partition,
         dueSK: `${session.allianceId === undefined ? "" : "bloc#"}${session.closesAt}#${session.id}`,
       }),
       ...buildSessionItem(session),
     },
     when: session.version === 0 ? "absent" : { version: session.version },
   },
+  ...(isUnfinished(session)
+    ? []
+    : [buildLeaveWrite(unfinishedSessions, keys.session(session.id), session.closesAt)]),
   ...splitIntoParts(session).map((part): TableWrite => ({
     put: { ...keys.sessionPart(session.id, buildPartSortKey(part)), ...part },
   })),

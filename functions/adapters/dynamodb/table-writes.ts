@@ -6,9 +6,25 @@ import type { ItemKey } from "./keys.ts";
 /** The condition of a write: the item is absent, is present, or has the given version or state. */
 type Condition = "absent" | "present" | { readonly version: number } | { readonly state: string };
 
+/** A value that only one row may have, such as a person's email address. */
+export type Claim = {
+  readonly kind: "certificate" | "email" | "registration-number";
+  readonly value: string;
+  readonly holder: ItemKey;
+  /** Whether a stored row has the value. A claim is never released; it lapses when this is false. */
+  readonly isHeldBy: (row: Readonly<Record<string, unknown>>) => boolean;
+};
+
 /** One operation in a DynamoDB transaction: a put, an update, a delete or a condition check. */
 export type TableWrite =
-  | { readonly put: ItemKey & Readonly<Record<string, unknown>>; readonly when?: Condition }
+  | {
+      readonly put: ItemKey & Readonly<Record<string, unknown>>;
+      readonly when?: Condition;
+      /** Saves the member rows of an item that is known to stay in the same tracked lists. */
+      readonly isListed?: boolean;
+      /** Set by `buildClaimWrite`. */
+      readonly claim?: Claim;
+    }
   | {
       readonly set: Readonly<Record<string, unknown>>;
       /** Counters to increment. A missing attribute starts at zero. */

@@ -1,15 +1,18 @@
 import { ConditionalCheckFailedException } from "@aws-sdk/client-dynamodb";
-import type { QueryCommandOutput } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
-import { maxKeyBytes, workTable, type IndexName } from "../../../schemas/runtime/tables.ts";
 import type { Page } from "../../ports/paging.ts";
-import { createCachedReader } from "../../platform/request-cache.ts";
+import { noteOwnWrites } from "../../platform/own-writes.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { callAws } from "../aws-errors.ts";
-import { isStorableKey, truncateIndexKeys, truncateKey } from "./key-limits.ts";
+import { isStorableKey, truncateIndexKeys } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
-import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
+import { encodeCursor } from "./list-cursor.ts";
+import { resolveClaims } from "./indexes/claims.ts";
+import { createIndexReader } from "./indexes/index-reader.ts";
+import { buildMemberWrites } from "./indexes/tracked-lists.ts";
+import { listWrittenRows } from "./indexes/written-rows.ts";
+import { createQueryRunner, readAllPages, type RowPage, type TableQuery } from "./table-query.ts";
 import { createBatchReader } from "./batch-reader.ts";
 import { createTableClient } from "./table-client.ts";
 import { createBatchWriter } from "./batch-writer.ts";
@@ -18,29 +21,10 @@ import {
   getWriteKey,
   asStandaloneWrite,
   type StandaloneWrite,
+  maxTransactionItems,
   mergeUpdates,
   type TableWrite,
 } from "./table-writes.ts";
-
-/** A query on one partition of the table or of an index. */
-type Query = {
-  readonly partition: string;
-  readonly index?: IndexName;
-  readonly prefix?: string;
-  /** Turns `prefix` into a range that ends with the last key that has this prefix. */
-  readonly throughPrefix?: string;
-  readonly newestFirst?: boolean;
-  readonly limit?: number;
-  readonly cursor?: string | undefined;
-  /** Filter: `name` must contain this text. */
-  readonly nameContains?: string | undefined;
-  /** Filter: the item must be in force on this day. */
-  readonly inForceOn?: string | undefined;
-  /** Filter: the item must have this attribute. */
-  readonly hasAttribute?: string | undefined;
-  /** The attributes to return. Index keys make up half of a stored row. */
-  readonly projection?: readonly string[];
-};
 
 /** A client for the main DynamoDB table, with schema-validated reads and conditional writes. */
 export type WorkTable = ReturnType<typeof dynamoWorkTable>;
@@ -63,91 +47,38 @@ export const parseRow = <Schema extends z.ZodType>(
   return parsed;
 };
 
-const tableKeyNames = [workTable.partitionKey, workTable.sortKey];
+const parsePage =
+  <Query>(readPage: (query: Query) => Promise<RowPage>) =>
+  async <Schema extends z.ZodType>(
+    schema: Schema,
+    query: Query,
+  ): Promise<Page<z.output<Schema>>> => {
+    const { rows, lastKey } = await readPage(query);
+    const next = encodeCursor(lastKey);
+    return { items: rows.map((row) => parseRow(schema, row)), ...(next !== undefined && { next }) };
+  };
 
-const getKeySchema = (index: IndexName | undefined) =>
-  workTable.indexes.find(({ name }) => name === index) ?? workTable;
+/** The result reads all pages of a query, or only one page of up to `limit` items. */
+const collectPages =
+  <Query>(readPage: (query: Query) => Promise<RowPage>) =>
+  async <Schema extends z.ZodType>(
+    schema: Schema,
+    query: Query,
+    limit?: number,
+  ): Promise<z.output<Schema>[]> => {
+    const rows =
+      limit === undefined
+        ? await readAllPages((cursor) => readPage({ ...query, cursor }))
+        : (await readPage({ ...query, limit })).rows;
+    return rows.map((row) => parseRow(schema, row));
+  };
 
 /** Creates the client for the main DynamoDB table. */
 export const dynamoWorkTable = (TableName: string) => {
   const client = createTableClient();
   const read = createBatchReader(client, TableName);
-  const cachedQuery = createCachedReader<QueryCommandOutput>(({ Items }) => Items?.length ?? 1);
-
-  const runQuery = (request: Query, Select?: "COUNT"): Promise<QueryCommandOutput> => {
-    const {
-      index,
-      prefix,
-      throughPrefix,
-      newestFirst,
-      limit,
-      cursor,
-      projection,
-      nameContains,
-      hasAttribute,
-      inForceOn,
-    } = request;
-    const partition = truncateKey(request.partition, maxKeyBytes.partition);
-    const range = prefix === undefined ? undefined : toKeyRange(prefix, throughPrefix);
-    // DynamoDB rejects an empty key, and a range that starts after its end. Neither holds anything.
-    if (partition === "" || (range && !isInRange(range.from, range)))
-      return Promise.resolve({ $metadata: {} });
-    const { partitionKey, sortKey } = getKeySchema(index);
-    const start = decodeCursor(cursor, { [partitionKey]: partition }, [sortKey, ...tableKeyNames]);
-    // It also rejects a start key outside the range, so such a cursor restarts the list.
-    const canResume = !range || isInRange(start?.[sortKey] ?? "", range);
-    // A range equals begins_with on DynamoDB. The embedded database answers begins_with by
-    // scanning the partition and ignoring case, but a range by its index.
-    const bounds = range?.from ? "BETWEEN :s AND :t" : "<= :t";
-    const input = {
-      TableName,
-      IndexName: index,
-      Select,
-      ConsistentRead: index === undefined,
-      KeyConditionExpression: range ? `#p = :p AND #s ${bounds}` : "#p = :p",
-      ExpressionAttributeNames: {
-        "#p": partitionKey,
-        ...(prefix !== undefined && { "#s": sortKey }),
-        ...(nameContains !== undefined && { "#n": "name" }),
-        ...(hasAttribute !== undefined && { "#h": hasAttribute }),
-        ...(inForceOn !== undefined && { "#f": "from", "#u": "until" }),
-        ...Object.fromEntries(
-          (projection ?? []).map((attribute, position) => [`#o${position}`, attribute]),
-        ),
-      },
-      ExpressionAttributeValues: {
-        ":p": partition,
-        ...(range && { ":t": range.to, ...(range.from !== "" && { ":s": range.from }) }),
-        ...(nameContains !== undefined && { ":n": nameContains }),
-        ...(inForceOn !== undefined && { ":d": inForceOn }),
-      },
-      ProjectionExpression: projection?.map((_, position) => `#o${position}`).join(", "),
-      FilterExpression:
-        [
-          ...(nameContains === undefined ? [] : ["contains(#n, :n)"]),
-          ...(hasAttribute === undefined ? [] : ["attribute_exists(#h)"]),
-          ...(inForceOn === undefined
-            ? []
-            : ["#f <= :d AND (attribute_not_exists(#u) OR #u >= :d)"]),
-        ].join(" AND ") || undefined,
-      ScanIndexForward: newestFirst !== true,
-      Limit: limit,
-      ExclusiveStartKey: canResume ? start : undefined,
-    };
-    return callAws(cachedQuery(JSON.stringify(input), () => client.query(input)));
-  };
-
-  const query = async <Schema extends z.ZodType>(
-    schema: Schema,
-    request: Query,
-  ): Promise<Page<z.output<Schema>>> => {
-    const { Items = [], LastEvaluatedKey } = await runQuery(request);
-    const next = encodeCursor(LastEvaluatedKey);
-    return {
-      items: Items.map((item) => parseRow(schema, item)),
-      ...(next !== undefined && { next }),
-    };
-  };
+  const runQuery = createQueryRunner(client, TableName);
+  const { queryLagging, queryTracked } = createIndexReader(runQuery, read);
 
   /** Returns whether the stored item already has all of the write's values. */
   const isApplied = async (write: StandaloneWrite): Promise<boolean> => {
@@ -176,6 +107,11 @@ export const dynamoWorkTable = (TableName: string) => {
     await callAws(client.transact({ TransactItems }));
   });
 
+  const commit = (writes: readonly TableWrite[]): Promise<void> => {
+    const standalone = asStandaloneWrite(writes);
+    return standalone ? callAws(writeSingle(standalone)) : writeTransaction(writes);
+  };
+
   return {
     get: async <Schema extends z.ZodType>(
       schema: Schema,
@@ -192,46 +128,56 @@ export const dynamoWorkTable = (TableName: string) => {
     ): Promise<z.output<Schema>[]> =>
       (await Promise.all(keys.map(read))).flatMap((item) => (item ? [parseRow(schema, item)] : [])),
 
-    query,
+    /** Reads one page of a partition of the table, with strong consistency. */
+    query: parsePage<TableQuery>(runQuery),
 
     /** Counts the items that match a query, and the items scanned. */
     count: async (
-      request: Query,
+      request: TableQuery,
     ): Promise<{ readonly matched: number; readonly scanned: number }> => {
       let [matched, scanned] = [0, 0];
       let cursor: string | undefined;
       do {
         const page = await runQuery({ ...request, cursor }, "COUNT");
-        matched += page.Count ?? 0;
-        scanned += page.ScannedCount ?? 0;
-        cursor = encodeCursor(page.LastEvaluatedKey);
+        matched += page.matched;
+        scanned += page.scanned;
+        cursor = encodeCursor(page.lastKey);
       } while (cursor !== undefined);
       return { matched, scanned };
     },
 
-    /** Reads all pages of a query, or only one page of up to `limit` items. */
-    queryAll: async <Schema extends z.ZodType>(
-      schema: Schema,
-      request: Query,
-      limit?: number,
-    ): Promise<z.output<Schema>[]> => {
-      if (limit !== undefined) return (await query(schema, { ...request, limit })).items;
-      const items: z.output<Schema>[] = [];
-      let cursor: string | undefined;
-      do {
-        const page: Page<z.output<Schema>> = await query(schema, { ...request, cursor });
-        items.push(...page.items);
-        cursor = page.next;
-      } while (cursor !== undefined);
-      return items;
-    },
+    queryAll: collectPages<TableQuery>(runQuery),
 
-    /** Applies the writes atomically. Throws `StaleWrite` if a condition fails. */
+    /**
+     * Reads one page of an index. It includes the caller's own writes, but may miss anyone else's
+     * latest ones, so no rule may rest on it. A port declares such a result as `Lagging`.
+     */
+    queryLagging: parsePage(queryLagging),
+
+    queryAllLagging: collectPages(queryLagging),
+
+    /**
+     * Reads a whole list of `trackedLists` with strong consistency, in three requests or more. A
+     * GET decides nothing, so there it is `queryAllLagging`.
+     */
+    queryTracked: async <Schema extends z.ZodType>(
+      schema: Schema,
+      request: Parameters<typeof queryTracked>[0],
+    ): Promise<z.output<Schema>[]> =>
+      (await queryTracked(request)).map((row) => parseRow(schema, row)),
+
+    /** Applies the writes atomically. Throws `StaleWrite` if a condition or a claim fails. */
     write: async (writes: readonly TableWrite[]): Promise<void> => {
       if (!writes.map(getWriteKey).every(isStorableKey))
         throw new InvalidInput("An id is empty, or too long to be a key");
-      const standalone = asStandaloneWrite(writes);
-      await (standalone ? callAws(writeSingle(standalone)) : writeTransaction(writes));
+      const resolved = await resolveClaims(read, writes);
+      const members = buildMemberWrites(writes);
+      const hasRoom = resolved.length + members.length <= maxTransactionItems;
+      // A member row whose item never follows is harmless, so those without room go first.
+      for (let at = 0; !hasRoom && at < members.length; at += maxTransactionItems)
+        await commit(members.slice(at, at + maxTransactionItems));
+      await commit(hasRoom ? [...resolved, ...members] : resolved);
+      noteOwnWrites(listWrittenRows(writes));
     },
   };
 };

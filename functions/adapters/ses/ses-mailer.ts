@@ -182,7 +182,7 @@ export const sesMailer = (
       const { isHeld, liveSince = "" } = await operation.load();
       if (isHeld) return 0;
       const cutoff = only?.queuedBefore ?? addSeconds(clock.now(), -sweepGraceSeconds);
-      const rows = await table.queryAll(z.unknown(), {
+      const rows = await table.queryAllLagging(z.unknown(), {
         index: "byDue",
         partition: indexPartitions.dueOf("MAILS"),
       });

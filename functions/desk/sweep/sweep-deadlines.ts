@@ -79,13 +79,13 @@ export async function sweepDeadlines(
   const holders = await runStep("Notify holders", async ({ attempt, attemptEach }) => {
     await attempt("Store escalations", () => saveEscalations(deps, findings));
     // The desk's news includes what is late with others, which only its own tasks show.
-    const news = new Map<string, { party: Party; at?: Instant }>([
+    const news = new Map<string, { party: Party; times?: Instant[] }>([
       ...findings.news,
       [seatKey(deskSeat), { party: deskSeat }],
     ]);
     const parties = [...news].map(([id, entry]) => ({ id, ...entry }));
-    return attemptEach("Notify seat", parties, ({ party, at }) =>
-      sendDigestToHolders(deps, party, at),
+    return attemptEach("Notify seat", parties, ({ party, times }) =>
+      sendDigestToHolders(deps, party, times),
     );
   });
   const readers = await runStep("Notify readers", ({ isOutOfTime }) =>
@@ -148,7 +148,7 @@ async function scanNominations(
     const outcome = await reconcileNomination(deps, state);
     if (outcome !== "sound") return outcome;
     const party = await reassignToCluster(state);
-    if (party) findings.news.set(seatKey(party), { party, at: deps.clock.now() });
+    if (party) findings.news.set(seatKey(party), { party, times: [deps.clock.now()] });
     else if (dossier) await followUpDossier(deps, findings, dossier);
     return outcome;
   };

@@ -21,6 +21,8 @@ export type MergerDeps = Pick<
   "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions"
 >;
 
+const nominationsPerStep = 50;
+
 /**
  * Transfers seats, units, seasons, drafts and closed nominations from merged alliances, given in merger
  * order, to their successor. Returns whether nothing is left to transfer.
@@ -64,22 +66,20 @@ export const transferAlliances = async (
 
   const successors = new Map(predecessors.map(({ id }) => [id, successor]));
   for (const { id } of predecessors) {
-    let cursor: string | undefined;
-    do {
-      const page = await nominations.listByOwner(id, cursor);
-      // Open nominations are transferred during the sweep's main scan.
-      await mapInBatches(
-        page.items.filter(({ state }) => state === "draft" || state === "closed"),
-        (nomination) =>
-          nominations.save({
-            before: nomination,
-            after: { ...nominationAfterMergers(nomination, successors) },
-            events: [],
-          }),
+    // Open nominations are transferred during the sweep's main scan.
+    const owned = (await nominations.listAllByOwner(id)).filter(
+      ({ state }) => state === "draft" || state === "closed",
+    );
+    for (let at = 0; at < owned.length; at += nominationsPerStep) {
+      if (at > 0 && isOutOfTime()) return false;
+      await mapInBatches(owned.slice(at, at + nominationsPerStep), (nomination) =>
+        nominations.save({
+          before: nomination,
+          after: nominationAfterMergers(nomination, successors),
+          events: [],
+        }),
       );
-      cursor = page.next;
-      if (cursor !== undefined && isOutOfTime()) return false;
-    } while (cursor !== undefined);
+    }
   }
   return !hasOpenVote;
 };

@@ -1,9 +1,18 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
+import type {
+  Nomination,
+  NominationSummary,
+  Nominee,
+} from "../../../schemas/nominations/nomination.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
+import {
+  normalisePersonName,
+  normaliseUnitForMatch,
+} from "../../../schemas/values/normalise-text.ts";
 import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { NominationChange } from "../../ports/nominations/nominations.ts";
 import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 
 /** Loads an organisation's nominations in a season that are open, awarded or proposed. */
@@ -14,10 +23,33 @@ export async function loadSeasonNominations(
 ): Promise<readonly NominationSummary[]> {
   // None can predate the season's opening. Start a day earlier, because Vietnam is ahead of UTC.
   const all = await nominations.listCreatedSince(ownerId, dayBefore(opens));
-  return all.filter(
-    ({ seasonId, state, ending }) =>
-      seasonId === id && (state !== "closed" || ending === "decided" || ending === "proposed"),
-  );
+  return all.filter((nomination) => nomination.seasonId === id && isStanding(nomination));
+}
+
+const isStanding = ({ state, ending }: NominationSummary): boolean =>
+  state !== "closed" || ending === "decided" || ending === "proposed";
+
+/** Keeps two different certificates of merit for one nominee from being submitted at once. */
+export function buildCertificateClaim({
+  seasonId,
+  ownerId,
+  nominee,
+  award,
+}: Nomination): NominationChange["exclusive"] {
+  if (!isMeritCertificate(award)) return undefined;
+  const identity = [
+    normalisePersonName(nominee.name),
+    normaliseUnitForMatch(nominee.namesake ?? ""),
+  ];
+  return {
+    value: JSON.stringify([seasonId, ownerId, ...identity]),
+    isRival: (other) =>
+      other.state !== "draft" &&
+      isStanding(other) &&
+      other.award !== award &&
+      isMeritCertificate(other.award) &&
+      isSameNominee(other.nominee, nominee),
+  };
 }
 
 /**

@@ -9,6 +9,7 @@ import { mapErrors, type ErrorFormat } from "../middleware/map-errors.ts";
 import type { RouteEvent, RouteMiddleware } from "../middleware/route-event.ts";
 import { policyHeaders, securityHeaders } from "../middleware/security-headers.ts";
 import { withRequestCache } from "../request-cache.ts";
+import { withWrittenCookie } from "./written-cookie.ts";
 import { toApiReply } from "./problem-details.ts";
 import { Unavailable } from "../pure/errors.ts";
 import type { Reply } from "../reply.ts";
@@ -24,6 +25,11 @@ type Route = {
   readonly errors?: ErrorFormat;
   /** Run in this order before `run`. */
   readonly middlewares?: RouteMiddleware[];
+  /**
+   * Names the written rows in a cookie. Never for a public form: its reply must not tell whether
+   * it wrote anything, as that would reveal who has an account.
+   */
+  readonly remembersWrites?: boolean;
   readonly run: (event: RouteEvent) => Reply | Promise<Reply>;
 };
 
@@ -39,7 +45,7 @@ const timeoutMarginMs = 400;
  * times out too, and the redirect to sign in still gets its headers and its log entry.
  */
 export const httpHandler = (route: Route): HttpHandler => {
-  const { name, errors = "negotiated", middlewares = [], run } = route;
+  const { name, errors = "negotiated", middlewares = [], remembersWrites = false, run } = route;
 
   const inner = middy<RouteEvent, Reply>({ timeoutEarlyInMillis: 0 })
     .use(middlewares)
@@ -56,7 +62,9 @@ export const httpHandler = (route: Route): HttpHandler => {
     .use(policyHeaders())
     .use(mapErrors(errors))
     .handler(async (event: APIGatewayProxyEventV2, context: Context) => {
-      const reply = await withRequestCache(() => inner(event, context));
+      const reply = await withRequestCache(() =>
+        withWrittenCookie(event, remembersWrites, () => inner(event, context)),
+      );
       const wantsJson = prefersJson(event.headers["accept"]);
       return toHttpResponse(wantsJson ? toApiReply(reply) : reply, event);
     });

@@ -16,7 +16,7 @@ import type { Seat } from "../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { QueuedReview } from "../../../schemas/work/queued-review.ts";
 import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
-import type { Page, BatchPosition } from "../paging.ts";
+import type { Lagging, Page, BatchPosition } from "../paging.ts";
 import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
 
 /** A nomination update and everything that is written with it in one transaction. */
@@ -32,6 +32,13 @@ export type NominationChange = {
    * is checked and incremented, so that the outdated list cannot be signed or numbered.
    */
   readonly listedIn?: Pick<Decision, "id" | "version"> | undefined;
+  /**
+   * Claims a value for the nomination. The write throws `StaleWrite` if the nomination that claimed
+   * it last is a rival, which closes the gap between a check and the write.
+   */
+  readonly exclusive?:
+    | { readonly value: string; readonly isRival: (other: NominationSummary) => boolean }
+    | undefined;
   readonly events: readonly NewEvent[];
   /** The stage record to write. Its version is the optimistic lock (0 for a new record). */
   readonly stage?: StageRecord;
@@ -90,7 +97,7 @@ export type NominationStore = {
   /** Lists a nomination's objections, oldest first. */
   readonly listObjections: (id: Id) => Promise<Objection[]>;
   /** Lists all unanswered objections, oldest first. Pages use `TaskSources` instead. */
-  readonly listOpenObjections: () => Promise<Objection[]>;
+  readonly listOpenObjections: () => Lagging<Objection[]>;
   /**
    * Lists one page of the nominations that are published at the given time, those whose publication
    * ends soonest first.
@@ -101,7 +108,9 @@ export type NominationStore = {
     ownerId: string,
     /** A page cursor, or a timestamp to list only nominations created before it. */
     cursor?: string | { readonly before: Instant },
-  ) => Promise<Page<Nomination>>;
+  ) => Lagging<Page<Nomination>>;
+  /** Lists all of an organisation's nominations, oldest first. Not for a page. */
+  readonly listAllByOwner: (ownerId: string) => Promise<Nomination[]>;
   /** Lists the report rows of all of a season's submitted nominations. For a province's season only. */
   readonly listReported: (seasonId: string) => Promise<ReportedNomination[]>;
   /** Lists summaries of the nominations that an organisation created on or after `from`. */
@@ -114,13 +123,13 @@ export type NominationStore = {
     seat: Seat,
     cursor?: string,
     votes?: boolean,
-  ) => Promise<Page<Nomination>>;
+  ) => Lagging<Page<Nomination>>;
   /** Lists the first page of `listByHolder` with a few fields. */
-  readonly listQueuedReviews: (seat: Seat) => Promise<Page<QueuedReview>>;
+  readonly listQueuedReviews: (seat: Seat) => Lagging<Page<QueuedReview>>;
   /** Lists the season of each nomination that waits for the council, up to one page. */
-  readonly listCouncilQueue: () => Promise<Page<Pick<Nomination, "seasonId">>>;
+  readonly listCouncilQueue: () => Lagging<Page<Pick<Nomination, "seasonId">>>;
   /** Lists the drafts that a person is writing on behalf of cooperatives, oldest first. */
-  readonly listDraftsByWriter: (personId: string, cursor?: string) => Promise<Page<Nomination>>;
+  readonly listDraftsByWriter: (personId: string, cursor?: string) => Lagging<Page<Nomination>>;
   /**
    * Lists a season's nominations in a stage, longest waiting first. The cluster vote stage is
    * queried by `clusterId`; without it, only nominations whose cluster is not yet known are
@@ -134,7 +143,7 @@ export type NominationStore = {
       readonly limit?: number;
       readonly cursor?: string | undefined;
     },
-  ) => Promise<Page<ListedNomination>>;
+  ) => Lagging<Page<ListedNomination>>;
   /**
    * Lists one page of open nominations by due date. A filtered call scans a bounded number of rows,
    * so a short page may still have a cursor.
@@ -142,10 +151,10 @@ export type NominationStore = {
   readonly listOpen: (
     cursor?: string,
     filter?: OpenNominationFilter,
-  ) => Promise<Page<ListedNomination>>;
+  ) => Lagging<Page<ListedNomination>>;
   /**
    * Passes all open nominations to `processBatch` in batches, resuming where the previous sweep
-   * stopped. Stops at the end of the list, or when `processBatch` returns true.
+   * stopped. The batches are `Lagging`. Stops at the end of the list, or when `processBatch` returns true.
    */
   readonly sweep: (
     processBatch: (part: readonly Nomination[], position: BatchPosition) => Promise<boolean>,

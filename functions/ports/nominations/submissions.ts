@@ -5,7 +5,7 @@ import type { SubmissionAnswer } from "../../../schemas/submissions/submission-a
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
 import type { UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
-import type { Page } from "../paging.ts";
+import type { Lagging, Page } from "../paging.ts";
 
 /** Stores the alliances' submissions with their uploads, answers and bundles. */
 export type SubmissionStore = {
@@ -16,13 +16,13 @@ export type SubmissionStore = {
   readonly listSentForYear: (
     allianceId: string,
     year: number,
-  ) => Promise<{ submission: ProvinceSubmission; answers: SubmissionAnswer[] }[]>;
+  ) => Lagging<{ submission: ProvinceSubmission; answers: SubmissionAnswer[] }[]>;
   /** Lists the answers to an alliance that are dated within a period, both days included. */
   readonly listAnswersByDate: (
     allianceId: string,
     from: LocalDate,
     until: LocalDate,
-  ) => Promise<SubmissionAnswer[]>;
+  ) => Lagging<SubmissionAnswer[]>;
   /** Lists a submission's answers in the order of their recording. */
   readonly listAnswers: (id: Id) => Promise<SubmissionAnswer[]>;
   readonly findAnswer: (id: Id, answerId: Id) => Promise<SubmissionAnswer | undefined>;
@@ -49,12 +49,12 @@ export type SubmissionStore = {
   ) => Promise<boolean>;
   /**
    * Lists the nominations that wait for a submission of an alliance, oldest first. A
-   * page holds as many as one submission can. The list is eventually consistent.
+   * page holds as many as one submission can.
    */
   readonly listUnsubmitted: (
     allianceId: string,
     cursor?: string,
-  ) => Promise<Page<UnsubmittedNomination>>;
+  ) => Lagging<Page<UnsubmittedNomination>>;
 };
 
 /** Why a PDF does not count as a digitally signed copy of a drawn document. */

@@ -1,6 +1,7 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { SeatChangeContext } from "./seat-log.ts";
+import type { Lagging } from "../paging.ts";
 
 /** Stores entered earlier awards. `Registry.listPastAwards` includes the confirmed ones. */
 export type EarlierAwardStore = {
@@ -14,7 +15,7 @@ export type EarlierAwardStore = {
    * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that
    * wait with one answer, it lists only the first.
    */
-  readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Promise<EarlierAward[]>;
+  readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Lagging<EarlierAward[]>;
   /**
    * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log
    * in the same transaction, which also saves `nextInLine`. Throws `StaleWrite` on a conflict.

@@ -6,7 +6,7 @@ import type {
 } from "../../../schemas/registry/pledge.ts";
 import type { Campaign } from "../../../schemas/registry/registry.ts";
 import type { NewSeatEvent } from "../../../schemas/registry/seat-change.ts";
-import type { Page } from "../paging.ts";
+import type { Lagging, Page } from "../paging.ts";
 
 /** Stores campaign years and the pledges with which units register for them. */
 export type PledgeStore = {
@@ -38,8 +38,8 @@ export type PledgeStore = {
     campaignYear: CampaignYearKey,
     allianceId: string,
     cursor?: string,
-  ) => Promise<Page<Pledge>>;
+  ) => Lagging<Page<Pledge>>;
   /** Lists the ids of all the units in an alliance that have signed. */
-  readonly listPledgedIds: (campaignYear: CampaignYearKey, allianceId: string) => Promise<string[]>;
+  readonly listPledgedIds: (campaignYear: CampaignYearKey, allianceId: string) => Lagging<string[]>;
   readonly listPledgeSums: (campaignYear: CampaignYearKey) => Promise<PledgeSum[]>;
 };

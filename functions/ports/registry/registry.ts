@@ -17,7 +17,7 @@ import type {
 import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type { NewSeatEvent, SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
-import type { Page } from "../paging.ts";
+import type { Lagging, Page } from "../paging.ts";
 import type { PledgeStore } from "./pledges.ts";
 import type { Precondition, SeatChangeContext } from "./seat-log.ts";
 import type { LegalChange } from "../../../schemas/law/legal-register.ts";
@@ -64,7 +64,7 @@ export type Registry = PledgeStore & {
     province: string,
     day: LocalDate,
     cursor?: string,
-  ) => Promise<Page<Organisation>>;
+  ) => Lagging<Page<Organisation>>;
   readonly findPerson: (id: string) => Promise<Person | undefined>;
   readonly findPeople: (ids: readonly string[]) => Promise<Person[]>;
   readonly findPersonByEmail: (email: string) => Promise<Person | undefined>;
@@ -83,7 +83,10 @@ export type Registry = PledgeStore & {
     day: LocalDate,
     name: string,
   ) => Promise<{ readonly names: readonly UnitName[]; readonly total: number }>;
-  /** Lists a province's active units with this registration number or this name, ignoring accents. */
+  /**
+   * Lists a province's active units with this registration number or this name, ignoring accents.
+   * The matches by name are `Lagging`, and serve only to warn or to suggest.
+   */
   readonly listSimilarUnits: (
     unit: Pick<Organisation, "name" | "province" | "registrationNumber">,
     day: LocalDate,
@@ -105,21 +108,19 @@ export type Registry = PledgeStore & {
     name: string,
     day: LocalDate,
     where?: UnitNamePart,
-  ) => Promise<{ readonly holders: readonly SeatHolder[]; readonly hasMore: boolean }>;
+  ) => Lagging<{ readonly holders: readonly SeatHolder[]; readonly hasMore: boolean }>;
   /** Searches all provinces for the first few matches. */
   readonly searchAllUnits: (
     name: string,
     where: UnitNamePart,
-  ) => Promise<{ readonly units: readonly Organisation[]; readonly hasMore: boolean }>;
+  ) => Lagging<{ readonly units: readonly Organisation[]; readonly hasMore: boolean }>;
   /** Lists at most `limit` seats of a role, including past and future ones. */
-  readonly listFirstSeatsByRole: (role: RoleName, limit: number) => Promise<readonly PersonRole[]>;
-  /** Returns whether the role has ever been held in any organisation. */
-  readonly wasRoleEverHeld: (role: RoleName) => Promise<boolean>;
-  /**
-   * Lists the holders of a role across all organisations. For `officer` this returns tens of
-   * thousands.
-   */
-  readonly listHoldersByRole: (role: RoleName, day: LocalDate) => Promise<SeatHolder[]>;
+  readonly listFirstSeatsByRole: (role: RoleName, limit: number) => Lagging<readonly PersonRole[]>;
+  /** Lists the holders of a role across all organisations. Officers are too many for that. */
+  readonly listHoldersByRole: (
+    role: Exclude<RoleName, "officer">,
+    day: LocalDate,
+  ) => Promise<SeatHolder[]>;
   /** Lists all seats held on the given day, except officers' seats. */
   readonly listNonOfficerSeats: (day: LocalDate) => Promise<PersonRole[]>;
   /** Lists the holders of all seats on the given day, except officers. */
@@ -152,7 +153,7 @@ export type Registry = PledgeStore & {
   /** Lists the national seasons, or with `allianceId` that province's own, latest first. */
   readonly listSeasons: (allianceId?: string) => Promise<Season[]>;
   /** Lists the seasons of all provinces that close on or between these days. */
-  readonly listProvincialSeasonsClosing: (from: LocalDate, until: LocalDate) => Promise<Season[]>;
+  readonly listProvincialSeasonsClosing: (from: LocalDate, until: LocalDate) => Lagging<Season[]>;
   readonly findCampaign: (id: string) => Promise<Campaign | undefined>;
   readonly findSeasonCampaign: (
     season: Pick<Season, "campaignId">,
@@ -186,7 +187,7 @@ export type Registry = PledgeStore & {
   readonly listUnansweredJoinRequests: (
     provinces: readonly string[] | undefined,
     from?: string,
-  ) => Promise<Page<Organisation>>;
+  ) => Lagging<Page<Organisation>>;
   /**
    * Saves the next version of a cooperative's join request, without listing the cooperative in the
    * registry. Throws `StaleWrite` on a conflict.

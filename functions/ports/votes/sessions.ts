@@ -3,7 +3,7 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
-import type { Page } from "../paging.ts";
+import type { Lagging, Page } from "../paging.ts";
 
 /** The seasons of a year in which a cluster or bloc has opened a vote or sent a meeting's result. */
 export type ClusterYear = {
@@ -79,9 +79,9 @@ export type SessionStore = {
     seasonId: string,
     limit: number,
     cursor?: string,
-  ) => Promise<Page<SessionSummary>>;
+  ) => Lagging<Page<SessionSummary>>;
   /** Lists sessions whose workflow is still running, by closing time: the national ones, then the blocs'. */
   readonly listUnfinished: (only?: "national") => Promise<SessionSummary[]>;
   /** Lists the first national ones. */
-  readonly listUnfinishedPage: (limit: number) => Promise<Page<SessionSummary>>;
+  readonly listUnfinishedPage: (limit: number) => Lagging<Page<SessionSummary>>;
 };

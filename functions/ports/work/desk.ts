@@ -5,7 +5,7 @@ import type {
   WaitingCount,
   WaitingTotals,
 } from "../../../schemas/nominations/stage.ts";
-import type { Page } from "../paging.ts";
+import type { Lagging, Page } from "../paging.ts";
 import type { Escalation } from "../../../schemas/work/escalation.ts";
 
 /**
@@ -14,10 +14,10 @@ import type { Escalation } from "../../../schemas/work/escalation.ts";
  */
 export type StallStore = {
   /** Lists one page of stalls, most severe first. */
-  readonly listBySeverity: (limit: number, cursor?: string) => Promise<Page<Stall>>;
+  readonly listBySeverity: (limit: number, cursor?: string) => Lagging<Page<Stall>>;
   /** Loads the stalls of the given nominations. Nominations that are not stalled are omitted. */
   readonly findMany: (nominationIds: readonly Id[]) => Promise<Stall[]>;
-  readonly listAll: () => Promise<Stall[]>;
+  readonly listAll: () => Lagging<Stall[]>;
   /** Saves the stall of each nomination, or clears it where `stall` is undefined. */
   readonly saveMany: (
     updates: readonly { readonly nominationId: Id; readonly stall: Stall | undefined }[],
@@ -25,11 +25,11 @@ export type StallStore = {
   /** Replaces a season's list of finished drafts that missed it. */
   readonly saveMissedDrafts: (missed: MissedDrafts) => Promise<void>;
   /** Lists those of all seasons, from the query that also serves the open objections. */
-  readonly listMissedDrafts: () => Promise<MissedDrafts[]>;
+  readonly listMissedDrafts: () => Lagging<MissedDrafts[]>;
   /** Replaces the list of escalations. */
   readonly saveEscalations: (escalations: readonly Escalation[]) => Promise<void>;
   /** Uses the query that also serves the open objections. */
-  readonly listEscalations: () => Promise<Escalation[]>;
+  readonly listEscalations: () => Lagging<Escalation[]>;
 };
 
 /** Stores the sweep's counts of open nominations, grouped by what they wait for and since when. */

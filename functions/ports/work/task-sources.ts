@@ -1,6 +1,6 @@
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Page } from "../paging.ts";
+import type { Lagging, Page } from "../paging.ts";
 import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
@@ -19,19 +19,19 @@ export type TaskSources = {
    * Lists the unexpired, unrevoked links for tasks that were emailed to an address. Their signatures
    * are not checked, so they only say where to look; `LinkStore.listUnrevoked` checks them.
    */
-  readonly listLinksSentTo: (email: string, now: Instant) => Promise<Link[]>;
+  readonly listLinksSentTo: (email: string, now: Instant) => Lagging<Link[]>;
   /** Lists the first nominations that wait for a seat, by due date and without their texts. */
-  readonly listQueue: (seat: Seat, votes: boolean, limit: number) => Promise<ListedNomination[]>;
+  readonly listQueue: (seat: Seat, votes: boolean, limit: number) => Lagging<ListedNomination[]>;
   /** Lists a cluster leader's first votes that have passed to the desk's queue. */
-  readonly listPassedOnVotes: (leader: Seat, limit: number) => Promise<ListedNomination[]>;
+  readonly listPassedOnVotes: (leader: Seat, limit: number) => Lagging<ListedNomination[]>;
   /** Lists the newest drafts that a unit is writing itself. */
-  readonly listOwnDrafts: (ownerId: string, limit: number) => Promise<Nomination[]>;
+  readonly listOwnDrafts: (ownerId: string, limit: number) => Lagging<Nomination[]>;
   /** Lists the nominations that a province's reviewers answered most recently. */
-  readonly listAppraisedIds: (allianceId: string, limit: number) => Promise<Id[]>;
+  readonly listAppraisedIds: (allianceId: string, limit: number) => Lagging<Id[]>;
   /** Lists the oldest appraised nominations that lack their province's submission. */
-  readonly listUnsubmittedIds: (allianceId: string, limit: number) => Promise<Id[]>;
+  readonly listUnsubmittedIds: (allianceId: string, limit: number) => Lagging<Id[]>;
   /** Lists the latest proposals of an alliance that have unanswered entries, and its unsigned lists. */
-  readonly listAwaitedAnswers: (allianceId: string) => Promise<AwaitedAnswer[]>;
+  readonly listAwaitedAnswers: (allianceId: string) => Lagging<AwaitedAnswer[]>;
   /** Finds a session without its lists of voters and nominees. */
   readonly findSessionHead: (id: Id) => Promise<SessionHead | undefined>;
   readonly listSilentVotes: () => Promise<SilentVote[]>;
@@ -41,7 +41,7 @@ export type TaskSources = {
   readonly listEarlierAwards: EarlierAwardStore["listByState"];
   readonly listStalls: StallStore["listBySeverity"];
   /** Lists one page of the unanswered objections, oldest first. */
-  readonly listOpenObjections: (cursor?: string) => Promise<Page<Objection>>;
+  readonly listOpenObjections: (cursor?: string) => Lagging<Page<Objection>>;
   readonly listMissedDrafts: StallStore["listMissedDrafts"];
   readonly listEscalations: StallStore["listEscalations"];
 };

@@ -72,7 +72,8 @@ export function editCluster(
         if (before?.name === cluster.name && hasSameMembers(before, cluster)) return redirect;
         if (before && !hasSameMembers(before, cluster) && (await hasOpenedSession(deps, before)))
           return { errors: { members: clusterMessages[pageContext.language].errors.voted } };
-        const precondition = assertUnchanged(before, () => registry.findCluster(cluster.id, year));
+        // The other clusters count too, because an alliance is in only one.
+        const precondition = assertUnchanged(yearClusters, () => registry.listClusters(year));
         const kind = before ? "corrected" : "added";
         await registry.saveEdit(
           {

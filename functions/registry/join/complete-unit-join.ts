@@ -22,18 +22,10 @@ export async function completeUnitJoin(
   const at = clock.now();
   const today = toLocalDate(at);
   const alliance = await registry.findAllianceByProvince(unit.province, today);
-  let cursor: string | undefined;
-  do {
-    const page = await nominations.listByOwner(applicant.id, cursor);
-    for (const draft of page.items) {
-      const change = alignDraftWithUnit(draft, joining.unit, unit, {
-        allianceId: alliance?.id,
-        at,
-      });
-      if (change) await nominations.save({ before: draft, ...change });
-    }
-    cursor = page.next;
-  } while (cursor !== undefined);
+  for (const draft of await nominations.listAllByOwner(applicant.id)) {
+    const change = alignDraftWithUnit(draft, joining.unit, unit, { allianceId: alliance?.id, at });
+    if (change) await nominations.save({ before: draft, ...change });
+  }
   const seats = knownAs === undefined ? [] : await registry.listSeatsByOrganisation(applicant.id);
   const next = { ...joining, version: joining.version + 1, answer: { ...answer, settled: true } };
   try {

@@ -1,6 +1,7 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
+import { addSeconds, formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { urgencyForDueDate } from "../../nominations/stages/waiting.rules.ts";
 import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";
 import { digestLines, type WorkKind } from "../kinds.messages.ts";
@@ -21,13 +22,28 @@ export type Digest = {
   readonly rows: readonly TaskRow[];
 };
 
+export type LastDigest = Pick<MailRecord, "at" | "recentNews">;
+
+/** A digest reads lagging lists, so it may miss the news of this long before it. */
+const maxLagSeconds = 60;
+
+/** Lists the times of the news that a digest knows, where it might also have missed some. */
+export function listRecentNews(rows: readonly TaskRow[], now: Instant): Instant[] {
+  const times = rows.flatMap(({ tasks }) => tasks.flatMap((task) => findNewsTime(task, now) ?? []));
+  return [...new Set(times)].filter((time) => time > addSeconds(now, -maxLagSeconds));
+}
+
+/** Whether news of this time came after a digest, or so shortly before that the digest missed it. */
+export const isUntold = (time: Instant, { at, recentNews }: LastDigest): boolean =>
+  recentNews ? time > addSeconds(at, -maxLagSeconds) && !recentNews.includes(time) : time > at;
+
 /** Selects what has become news since the last digest. Undefined if nothing has. */
 export function selectDigest(
   allRows: readonly TaskRow[],
-  lastDigestAt: Instant,
+  last: LastDigest,
   now: Instant,
 ): Digest | undefined {
-  const isNews = (task: Task) => (findNewsTime(task, now) ?? "") > lastDigestAt;
+  const isNews = (task: Task) => isUntold(findNewsTime(task, now) ?? "", last);
   const tasksOf = (kind: WorkKind) => allRows.find((row) => row.kind === kind)?.tasks ?? [];
   const [reviews, returned] = [tasksOf("review"), tasksOf("revision")];
   const dossiers = [...reviews, ...returned].filter(isNews);

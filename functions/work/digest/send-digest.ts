@@ -5,7 +5,7 @@ import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isWorkingHour } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { selectDigest } from "./digest.rules.ts";
+import { isUntold, type LastDigest, listRecentNews, selectDigest } from "./digest.rules.ts";
 import type { Party } from "../../../schemas/work/obligation.ts";
 import { listHolderIds } from "../list-holder-ids.ts";
 import { loadTasks } from "../records/load-tasks.ts";
@@ -20,13 +20,13 @@ const lookBackDays = 14;
 /**
  * Sends the daily digest to each holder of a seat who has news, and returns the number sent.
  * Outside working hours it sends nothing, leaving that to the next morning's first sweep.
- * Idempotent: work that arrives later that day is behind the same link. `newsAt` is the party's
- * latest news, if known; it saves loading the tasks of someone who has had a digest since.
+ * Idempotent: work that arrives later that day is behind the same link. `newsTimes` are those of the
+ * party's news, if known; they save loading the tasks of someone who has had a digest since.
  */
 export async function sendDigestToHolders(
   deps: DailyDigestDeps,
   party: Party,
-  newsAt?: Instant,
+  newsTimes?: readonly Instant[],
 ): Promise<number> {
   const now = deps.clock.now();
   if (!isWorkingHour(now) || "email" in party) return 0;
@@ -35,7 +35,7 @@ export async function sendDigestToHolders(
     "role" in party
       ? (await deps.registry.listSeatHolders(party, toLocalDate(now))).map(({ person }) => person)
       : await deps.registry.findPeople([party.personId]);
-  return sendDigestsOnce(deps, people, { newsAt });
+  return sendDigestsOnce(deps, people, { newsTimes });
 }
 
 async function isSeatNotified(
@@ -76,9 +76,9 @@ async function sendDigestsOnce(
   deps: DailyDigestDeps,
   people: readonly Person[],
   {
-    newsAt,
+    newsTimes,
     isOutOfTime,
-  }: { readonly newsAt?: Instant | undefined; readonly isOutOfTime?: () => boolean },
+  }: { readonly newsTimes?: readonly Instant[] | undefined; readonly isOutOfTime?: () => boolean },
 ): Promise<number> {
   const { clock, mailRecords } = deps;
   const today = toLocalDate(clock.now());
@@ -90,8 +90,9 @@ async function sendDigestsOnce(
     people.filter(({ id }) => !notifiedIds.has(id)),
     async (person) => {
       if (isOutOfTime?.()) return false;
-      const since = await findLastDigestTime(deps, person.id, clock.now());
-      return (newsAt === undefined || newsAt > since) && sendDigest(deps, person, since);
+      const last = await findLastDigest(deps, person.id, clock.now());
+      const hasNews = newsTimes?.some((time) => isUntold(time, last)) ?? true;
+      return hasNews && sendDigest(deps, person, last);
     },
   );
   return results.filter(Boolean).length;
@@ -107,13 +108,13 @@ export function sendDigestNow(
   to: Person,
   occasion?: string,
 ): Promise<boolean> {
-  return sendDigest(deps, to, "", occasion);
+  return sendDigest(deps, to, { at: "" }, occasion);
 }
 
 const sendDigest = async (
   deps: DailyDigestDeps,
   to: Person,
-  since: Instant,
+  last: LastDigest,
   occasion?: string,
 ): Promise<boolean> => {
   const { clock, mailer, mailRecords, publicUrl, registry } = deps;
@@ -128,10 +129,10 @@ const sendDigest = async (
     dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
   const mail = buildDailyDigestMail(
     { id, to, publicUrl, now },
-    selectDigest(rows, since, now),
+    selectDigest(rows, last, now),
     held,
   );
-  if (mail) await mailer.sendDigest(held, mail);
+  if (mail) await mailer.sendDigest(held, { ...mail, recentNews: listRecentNews(rows, now) });
   return mail !== undefined;
 };
 
@@ -150,17 +151,17 @@ const takeWithinSizeLimit = (held: readonly MailRecord[]): readonly MailRecord[]
 };
 
 /**
- * Returns when a person's last digest before today was sent, or the start of the look-back period.
+ * Returns a person's last digest before today, or the start of the look-back period.
  */
-const findLastDigestTime = async (
+const findLastDigest = async (
   { mailRecords }: Pick<Deps, "mailRecords">,
   personId: string,
   now: Instant,
-): Promise<Instant> => {
+): Promise<LastDigest> => {
   const days = Array.from({ length: lookBackDays }, (_, index) =>
     toLocalDate(addSeconds(now, -(index + 1) * 86_400)),
   );
   const records = await mailRecords.findMany(days.map((day) => dailyDigestId(personId, day)));
-  const [newest] = records.map(({ at }) => at).toSorted((a, b) => (a > b ? -1 : 1));
-  return newest ?? addSeconds(now, -lookBackDays * 86_400);
+  const [newest] = records.toSorted((a, b) => (a.at > b.at ? -1 : 1));
+  return newest ?? { at: addSeconds(now, -lookBackDays * 86_400) };
 };

@@ -26,8 +26,8 @@ import { sendNewMails } from "./send-new-mails.ts";
 
 /** What a sweep collects while it follows up work, to act on at its end. */
 export type Findings = {
-  /** The parties for whom a digest may be due, with the time of their latest news. */
-  readonly news: Map<string, { readonly party: Party; readonly at: Instant }>;
+  /** The parties for whom a digest may be due, with the times of their news. */
+  readonly news: Map<string, { readonly party: Party; readonly times: Instant[] }>;
   readonly escalations: Map<string, Escalation>;
 };
 
@@ -87,7 +87,9 @@ function noteWork(
     if (at === undefined) continue;
     for (const party of request.responsible) {
       const key = "role" in party ? seatKey(party) : JSON.stringify(party);
-      if (at > (news.get(key)?.at ?? "")) news.set(key, { party, at });
+      const entry = news.get(key) ?? { party, times: [] };
+      entry.times.push(at);
+      news.set(key, entry);
     }
   }
   const isListed = isLateApart(work, now) && !(work.nomination && isProvincial(work.nomination));

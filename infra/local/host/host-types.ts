@@ -53,7 +53,10 @@ export type Host = {
   readonly endpoints: Endpoints;
   readonly clock: VirtualClock;
   readonly access: Access;
-  /** Invokes a function. If it fails, throws an error with the same name. */
+  /**
+   * Invokes a function as an operator does, and lets lagging indexes catch up. If it fails, throws
+   * an error with the same name.
+   */
   readonly invoke: (name: string, payload: unknown) => Promise<unknown>;
   /** The sent emails. Undefined in server mode and with an external SES endpoint. */
   readonly mailbox: Mailbox | undefined;
@@ -65,7 +68,7 @@ export type Host = {
    * database.
    */
   readonly tableRequests: () => number;
-  /** Resolves when no work is left that does not wait for a user or the clock. */
+  /** Resolves when no work is left that does not wait for a user or the clock, and no index lags. */
   readonly settled: () => Promise<void>;
   readonly extend: (extension: HostExtension) => void;
   readonly close: () => Promise<void>;

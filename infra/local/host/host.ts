@@ -155,13 +155,17 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   );
   // Workflows and requests wait until the data has the current format.
   if (tableFormat !== currentDataFormat && "MigrateData" in functions) {
-    const { from, to } = await migrateTable(
+    const { from, to, warnings } = await migrateTable(
       folder.path,
       folderState,
       invokeOrThrow(functionRunner.invoke),
     );
     if (from < to)
       console.error(`suy-ton: migrated ${folder.path} from data format ${from} to ${to}`);
+    if (warnings) {
+      const heading = `suy-ton: the migration gave ${warnings.count} warnings; see logs/functions.jsonl`;
+      console.error([heading, ...warnings.first].join("\n  "));
+    }
   }
   writeFolderMarker(folder.path, { format: currentDataFormat, completed: [] });
   const watch =
@@ -229,10 +233,15 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     executions,
     figures: monitor.figures,
     tableRequests: () => database?.requestCount() ?? 0,
-    invoke: invokeOrThrow(invoke),
+    invoke: async (name, payload) => {
+      const output = await invokeOrThrow(invoke)(name, payload);
+      await services.dynamodb?.catchUpIndexes();
+      return output;
+    },
     settled: async () => {
       await services.states?.settled();
       await functionRunner.settled();
+      await services.dynamodb?.catchUpIndexes();
     },
     extend: (added) => {
       extension = added;

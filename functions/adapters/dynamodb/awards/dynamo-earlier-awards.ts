@@ -33,15 +33,12 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
     ),
   listByOrganisation: async (organisationId) =>
     (await listAwardHistory(table, organisationId)).filter((row) => row.state !== undefined),
-  listByState: (state, limit) =>
-    table.queryAll(
-      EarlierAward,
-      {
-        index: "byQueue",
-        partition: entryKeys.queueOfEarlierAwards(state),
-      },
-      limit,
-    ),
+  listByState: (state, limit) => {
+    const query = { index: "byQueue", partition: entryKeys.queueOfEarlierAwards(state) } as const;
+    return state === "confirmed" && limit === undefined
+      ? table.queryTracked(EarlierAward, query)
+      : table.queryAllLagging(EarlierAward, query, limit);
+  },
   save: async (entry, logged) => {
     if (!logged) {
       await table.write(buildWrites(entry));

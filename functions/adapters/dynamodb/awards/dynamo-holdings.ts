@@ -10,7 +10,7 @@ import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
+import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildSeatKey, buildPersonWrites, buildSeatWrites } from "../registry/registry-writes.ts";
 import { keepFormerFacts } from "../registry/edited-rows.ts";
@@ -55,7 +55,7 @@ export const createSeatTermMethods = (
               ...buildSeatWrites(from),
               ...buildSeatWrites(to),
               ...people.flatMap(buildPersonWrites),
-              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildProposalWrites(proposal),
               ...buildOutboxWrites(mails ?? [], clock.now()),
             ],
           };
@@ -83,7 +83,7 @@ export const createSeatTermMethods = (
             },
             writes: [
               ...buildSeatWrites(seat),
-              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildProposalWrites(proposal),
               ...buildOutboxWrites(mails, clock.now()),
             ],
           };

@@ -37,7 +37,7 @@ export const dynamoImportedAwards = (
   },
   listUnauthentic: async (year) => {
     const partition = indexPartitions.placeOfAwards(year);
-    const rows = await table.queryAll(AwardRow, { index: "byPlace", partition });
+    const rows = await table.queryTracked(AwardRow, { index: "byPlace", partition });
     const { unauthentic } = await checkImportedRows(rows, loadVerifier);
     return unauthentic.map((row) => ({ award: PastAward.parse(row), key: formatKey(row) }));
   },

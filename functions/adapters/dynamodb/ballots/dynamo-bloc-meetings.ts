@@ -20,7 +20,7 @@ export const createMeetingMethods = (
 ): Pick<SessionStore, "findMeeting" | "listMeetingFiles" | "listMeetings" | "saveMeeting"> => ({
   findMeeting: (id) => table.get(BlocMeeting, meetingKey(id)),
   listMeetings: (seasonId) =>
-    table.queryAll(BlocMeeting, { index: "byPlace", partition: seasonPartition(seasonId) }),
+    table.queryTracked(BlocMeeting, { index: "byPlace", partition: seasonPartition(seasonId) }),
   listMeetingFiles: async (id) => {
     const { PK: partition, SK: prefix } = fileKey(id, "");
     const files = await table.queryAll(DossierFile, { partition, prefix });

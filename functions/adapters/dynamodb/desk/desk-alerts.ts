@@ -20,7 +20,7 @@ const Row = z.looseObject({ SK: z.string() });
 /** Pages need the notices and the oldest objections together, so one cached query serves both. */
 async function queryNoticesAndObjections(table: WorkTable) {
   const query = { ...notices, throughPrefix: objectionsQuery.prefix, limit: objectionsPerPage };
-  const { items, next } = await table.query(Row, query);
+  const { items, next } = await table.queryLagging(Row, query);
   const hasAllNotices = next === undefined || items.some(({ SK }) => SK.startsWith("OBJECTION#"));
   return { items, next, hasAllNotices };
 }
@@ -32,7 +32,7 @@ export async function listDeskNotices<Schema extends z.ZodType>(
   kind: "AWAITED-ANSWER" | "ESCALATIONS" | "MISSED-DRAFTS",
 ): Promise<z.output<Schema>[]> {
   const { items, hasAllNotices } = await queryNoticesAndObjections(table);
-  const rows = hasAllNotices ? items : await table.queryAll(Row, notices);
+  const rows = hasAllNotices ? items : await table.queryAllLagging(Row, notices);
   return selectKind(rows, schema, kind).toReversed();
 }
 
@@ -41,9 +41,9 @@ export async function listObjectionPage(
   cursor?: string,
 ): Promise<Page<Objection>> {
   const query = { ...objectionsQuery, limit: objectionsPerPage };
-  if (cursor !== undefined) return table.query(Objection, { ...query, cursor });
+  if (cursor !== undefined) return table.queryLagging(Objection, { ...query, cursor });
   const { items, next, hasAllNotices } = await queryNoticesAndObjections(table);
-  if (!hasAllNotices) return table.query(Objection, query);
+  if (!hasAllNotices) return table.queryLagging(Objection, query);
   return { items: selectKind(items, Objection, "OBJECTION#"), ...(next !== undefined && { next }) };
 }
 

@@ -35,9 +35,9 @@ export const dynamoStalls = (table: WorkTable): StallStore => {
 
   return {
     findMany: async (ids) => toStalls(await table.getMany(StallRow, ids.map(keys.stall))),
-    listAll: async () => toStalls(await table.queryAll(StallRow, stallsQuery)),
+    listAll: async () => toStalls(await table.queryAllLagging(StallRow, stallsQuery)),
     listBySeverity: async (limit, cursor) => {
-      const { items, next } = await table.query(StallRow, { ...stallsQuery, limit, cursor });
+      const { items, next } = await table.queryLagging(StallRow, { ...stallsQuery, limit, cursor });
       return { items: toStalls(items), ...(next !== undefined && { next }) };
     },
     listMissedDrafts: () => listDeskNotices(table, MissedDrafts, "MISSED-DRAFTS"),

@@ -34,11 +34,11 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
     listLinksSentTo: async (email, now) => {
       const partition = taskPartitions.links(email);
       const query = { partition, prefix: now, throughPrefix: "9", newestFirst: true };
-      const links = await table.queryAll(Link, { index: "byHolder", ...query }, maxLinks);
+      const links = await table.queryAllLagging(Link, { index: "byHolder", ...query }, maxLinks);
       return links.filter((link) => link.void === undefined);
     },
     listQueue: (seat, votes, limit) =>
-      table.queryAll(
+      table.queryAllLagging(
         ListedNomination,
         {
           index: "byHolder",
@@ -48,7 +48,7 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
         limit,
       ),
     listPassedOnVotes: (leader, limit) =>
-      table.queryAll(
+      table.queryAllLagging(
         ListedNomination,
         {
           index: "byHolder",
@@ -63,12 +63,12 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
       ),
     listOwnDrafts: (ownerId, limit) => {
       const query = { partition: taskPartitions.ownDrafts(ownerId), newestFirst: true };
-      return table.queryAll(Nomination, { index: "byHolder", ...query }, limit);
+      return table.queryAllLagging(Nomination, { index: "byHolder", ...query }, limit);
     },
     listAppraisedIds: async (allianceId, limit) => {
       const partition = taskPartitions.appraisals(allianceId);
       const query = { partition, newestFirst: true, projection: ["nominationId"] };
-      const rows = await table.queryAll(AnswerRow, { index: "byHolder", ...query }, limit);
+      const rows = await table.queryAllLagging(AnswerRow, { index: "byHolder", ...query }, limit);
       return rows.map(({ nominationId }) => nominationId);
     },
     listUnsubmittedIds: async (allianceId, limit) => {
@@ -76,7 +76,7 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources =
         partition: indexPartitions.placeOfUnsubmitted(allianceId),
         projection: ["id"],
       };
-      const rows = await table.queryAll(IdRow, { index: "byPlace", ...query }, limit);
+      const rows = await table.queryAllLagging(IdRow, { index: "byPlace", ...query }, limit);
       return rows.map(({ id }) => id);
     },
     listAwaitedAnswers: (allianceId) => listAwaitedAnswers(table, allianceId),

@@ -33,7 +33,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
   listBySubject: createListBySubject(table),
   listUndelivered: async (now) => {
     const [undelivered, late] = await Promise.all([
-      table.queryAll(UndeliveredRow, undeliveredQuery),
+      table.queryAllLagging(UndeliveredRow, undeliveredQuery),
       listDelayed(table, now),
     ]);
     return groupBySubject([...undelivered, ...late.items]);
@@ -47,7 +47,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
   findOldestUnsentTime: async () => {
     const query = { index: "byDue", partition: indexPartitions.dueOf("MAILS") } as const;
     // An unreadable row, which the sweep reports, must not hide the others.
-    const rows = await table.queryAll(
+    const rows = await table.queryAllLagging(
       QueuedRow,
       { ...query, projection: ["id", "at"] },
       maxQueuedMails,
@@ -55,7 +55,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
     return rows.find(({ at }) => at !== undefined)?.at;
   },
   resolveBounces: async () => {
-    const undelivered = (await table.queryAll(UndeliveredRow, undeliveredQuery)).filter(
+    const undelivered = (await table.queryAllLagging(UndeliveredRow, undeliveredQuery)).filter(
       ({ state }) => state === "bounced",
     );
     const resolvedKeys = await mapInBatches(undelivered, async ({ id, personId, about, at }) => {
@@ -71,9 +71,14 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
     );
   },
   listHeldForDigest: (personId) =>
-    table.queryAll(
+    table.queryAllLagging(
       MailRecord,
-      { index: "byDue", partition: indexPartitions.dueOf("NEWS"), prefix: `${personId}#` },
+      {
+        index: "byDue",
+        partition: indexPartitions.dueOf("NEWS"),
+        prefix: `${personId}#`,
+        isRechecked: true,
+      },
       maxHeldMails,
     ),
   listDigestRecipients: async () => {
@@ -82,7 +87,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
       partition: indexPartitions.dueOf("NEWS"),
       projection: ["personId"],
     } as const;
-    const listed = await table.queryAll(RecipientRow, heldQuery);
+    const listed = await table.queryAllLagging(RecipientRow, heldQuery);
     return [...new Set(listed.map(({ personId }) => personId))];
   },
   findMany: (mailIds) => table.getMany(MailRecord, mailIds.map(keys.mail)),
@@ -100,7 +105,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
 const createListBySubject =
   (table: WorkTable): MailRecordStore["listBySubject"] =>
   (subjectId) =>
-    table.queryAll(MailRecord, {
+    table.queryAllLagging(MailRecord, {
       index: "byPlace",
       partition: indexPartitions.placeOfMailAbout(subjectId),
     });
@@ -110,7 +115,7 @@ const groupBySubject = (mails: readonly z.infer<typeof UndeliveredRow>[]): Undel
   Map.groupBy(mails, ({ about }) => about[0] ?? "");
 
 function listFailed(table: WorkTable, cursor?: string) {
-  return table.query(UndeliveredRow, {
+  return table.queryLagging(UndeliveredRow, {
     ...undeliveredQuery,
     projection: undeliveredFields,
     limit: undeliveredPerPage,
@@ -119,7 +124,7 @@ function listFailed(table: WorkTable, cursor?: string) {
 }
 
 async function listDelayed(table: WorkTable, now: Instant, cursor?: string) {
-  const { items, next } = await table.query(UndeliveredRow, {
+  const { items, next } = await table.queryLagging(UndeliveredRow, {
     index: "byDue",
     partition: indexPartitions.dueOf("MAILS"),
     projection: undeliveredFields,

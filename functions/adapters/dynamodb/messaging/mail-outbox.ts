@@ -18,6 +18,7 @@ export const buildPendingMailRecord = (mail: Mail, at: Instant): MailRecord => (
   at: mail.notBefore ?? at,
   state: "pending",
   waiting: mail,
+  ...(mail.recentNews && { recentNews: mail.recentNews }),
 });
 
 /**

@@ -7,6 +7,7 @@ import {
 import { registryLayoutKey } from "../../../../schemas/runtime/tables.ts";
 import type { DataFormatStore, MigrationOptions } from "../../../ports/migrations.ts";
 import { followAnswers } from "./follow-answers.ts";
+import { claimUniqueValues } from "./claim-unique-values.ts";
 import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
 import { indexUnsubmitted } from "./index-unsubmitted.ts";
@@ -45,11 +46,12 @@ const implementations: Readonly<
   "tie-accounts": tieAccounts,
   "list-cluster-years": listClusterYears,
   "follow-answers": followAnswers,
+  "claim-unique-values": claimUniqueValues,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */
 export const dynamoDataFormat = (
-  deps: Omit<MigrationContext, keyof MigrationOptions | "scanner"> & {
+  deps: Omit<MigrationContext, keyof MigrationOptions | "scanner" | "warn"> & {
     readonly scanner: TableScanner;
   },
 ): DataFormatStore => ({
@@ -61,5 +63,10 @@ export const dynamoDataFormat = (
   },
   invalidateRegistryLayout: () => deps.table.write([{ put: { ...registryLayoutKey, layout: 0 } }]),
   migrate: (name, options, progress) =>
-    implementations[name]({ ...deps, ...options, scanner: deps.scanner.resume(progress) }),
+    implementations[name]({
+      ...deps,
+      ...options,
+      warn: progress.warn,
+      scanner: deps.scanner.resume(progress),
+    }),
 });

@@ -8,7 +8,7 @@ import { createTableClient } from "../table-client.ts";
 /** Selects rows by the beginnings of their keys. */
 type KeyPrefixes = {
   readonly PK: string;
-  readonly SK: string;
+  readonly SK?: string;
 };
 
 type Fold<Row, State> = {
@@ -39,7 +39,7 @@ export type MigrationScanner = {
 
 export type TableScanner = {
   readonly isEmpty: () => Promise<boolean>;
-  readonly resume: (progress: MigrationProgress) => MigrationScanner;
+  readonly resume: (progress: Omit<MigrationProgress, "warn">) => MigrationScanner;
 };
 
 /** Reads the whole work table. Only migrations may do that. */
@@ -56,8 +56,8 @@ export function tableScanner(TableName: string): TableScanner {
       const scan = {
         TableName,
         ConsistentRead: true,
-        FilterExpression: "begins_with(PK, :pk) AND begins_with(SK, :sk)",
-        ExpressionAttributeValues: { ":pk": PK, ":sk": SK },
+        FilterExpression: `begins_with(PK, :pk)${SK ? " AND begins_with(SK, :sk)" : ""}`,
+        ExpressionAttributeValues: { ":pk": PK, ...(SK && { ":sk": SK }) },
         ExclusiveStartKey: next,
       };
       const { Items = [], LastEvaluatedKey } = await callAws(client.scan(scan));

@@ -15,7 +15,7 @@ import { buildPastAward } from "../../../../schemas/rules/decisions/issued-award
 import { canonicalJson, chainEntries } from "../../../../schemas/values/audit-chain.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import type { MigrationOptions } from "../../../ports/migrations.ts";
+import type { MigrationOptions, MigrationProgress } from "../../../ports/migrations.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { signedFields } from "../messaging/dynamo-links.ts";
@@ -35,6 +35,7 @@ import type { MigrationScanner } from "./scan-table.ts";
 export type MigrationContext = MigrationOptions & {
   readonly table: WorkTable;
   readonly scanner: MigrationScanner;
+  readonly warn: MigrationProgress["warn"];
   readonly clock: Clock;
   readonly access: RecordSigning;
 };

@@ -5,6 +5,7 @@ import {
   listedNominationAttributes,
   ListedNomination,
   Nomination,
+  NominationSummary,
   ReportedNomination,
 } from "../../../../schemas/nominations/nomination.ts";
 import { StageRecord } from "../../../../schemas/nominations/stage.ts";
@@ -15,7 +16,7 @@ import { summariseHistory } from "../../../../schemas/rules/history-summary.rule
 import { QueuedReview } from "../../../../schemas/work/queued-review.ts";
 import { awaitsDispatch, isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
 import { isNationalAward } from "../../../../schemas/catalogue/awards.ts";
-import type { NominationStore } from "../../../ports/nominations/nominations.ts";
+import type { NominationChange, NominationStore } from "../../../ports/nominations/nominations.ts";
 import {
   awaitedSeat,
   buildAppraisalKeys,
@@ -27,6 +28,7 @@ import { createDossierRowMethods } from "./dossier-rows.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
 import { indexPartitions } from "../index-partitions.ts";
+import { buildClaimWrite } from "../indexes/claims.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { createListCreatedSince, createListByOwner } from "./owner-nominations.ts";
@@ -101,6 +103,17 @@ const buildDecisionVersionBump = ({
   when: { version },
 });
 
+const buildCertificateClaim = (
+  { id }: Nomination,
+  { value, isRival }: NonNullable<NominationChange["exclusive"]>,
+): TableWrite =>
+  buildClaimWrite({
+    kind: "certificate",
+    value,
+    holder: keys.nomination(id),
+    isHeldBy: (row) => isRival(NominationSummary.parse(row)),
+  });
+
 const desk = { role: "desk", organisationId: nationalAllianceId } as const;
 const QueuedRow = Nomination.pick({ seasonId: true, route: true, current: true });
 
@@ -113,7 +126,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   findMany: (ids) => table.getMany(Nomination, ids.map(keys.nomination)),
 
   save: async (change) => {
-    const { before, listedIn, events, stage, dossier } = change;
+    const { before, listedIn, events, stage, dossier, exclusive } = change;
     const { files = [], objections = [], mails = [] } = change;
     const after = { ...change.after, ...summariseHistory(change.after, events) };
     const left = hashNominationRecords(
@@ -144,7 +157,9 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
           ...saved,
         },
         when: before ? { version: before.version } : "absent",
+        isListed: before?.ownerId === saved.ownerId,
       },
+      ...(exclusive ? [buildCertificateClaim(saved, exclusive)] : []),
       ...buildReportWrites(before, saved),
       ...buildPublicationWrites(before, saved),
       ...objections.map(buildObjectionWrite),
@@ -198,27 +213,33 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   ...createPublicationMethods(table),
 
   listByOwner: createListByOwner(table),
+  listAllByOwner: (ownerId) =>
+    table.queryTracked(Nomination, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfOwner(ownerId),
+    }),
   listCreatedSince: createListCreatedSince(table),
   listReported: (seasonId) => {
     const { PK: partition, SK: prefix } = keys.nominated(seasonId, "");
     return table.queryAll(ReportedNomination, { partition, prefix });
   },
   listByHolder: (seat, cursor, votes) =>
-    table.query(Nomination, {
+    table.queryLagging(Nomination, {
       index: "byHolder",
       partition: indexPartitions.holderOfSeat(seat, votes),
+      isRechecked: true,
       limit: pageSize,
       cursor,
     }),
   listQueuedReviews: (seat) =>
-    table.query(QueuedReview, {
+    table.queryLagging(QueuedReview, {
       index: "byHolder",
       partition: indexPartitions.holderOfSeat(seat),
       projection: Object.keys(QueuedReview.shape),
       limit: pageSize,
     }),
   listCouncilQueue: async () => {
-    const page = await table.query(QueuedRow, {
+    const page = await table.queryLagging(QueuedRow, {
       index: "byHolder",
       partition: indexPartitions.holderOfSeat(desk, true),
       projection: Object.keys(QueuedRow.shape),
@@ -232,13 +253,19 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   },
   listDraftsByWriter: (personId, cursor) => {
     const partition = indexPartitions.holderOfDrafts(personId);
-    return table.query(Nomination, { index: "byHolder", partition, limit: pageSize, cursor });
+    return table.queryLagging(Nomination, {
+      index: "byHolder",
+      partition,
+      limit: pageSize,
+      cursor,
+    });
   },
   listByStage: (seasonId, stage, { clusterId, ...paging } = {}) =>
-    table.query(ListedNomination, {
+    table.queryLagging(ListedNomination, {
       index: "byQueue",
       partition: indexPartitions.queueOfStage(seasonId, stage, clusterId),
       projection: listedNominationAttributes(),
+      isRechecked: true,
       ...paging,
     }),
   ...createOpenNominationMethods(table),

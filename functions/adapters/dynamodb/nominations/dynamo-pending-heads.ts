@@ -48,7 +48,11 @@ export const dynamoPendingHeads = (table: WorkTable): PendingHeadStore => {
 
   return {
     listAll: () =>
-      table.queryAll(ChainHead, { index: "byDue", partition: indexPartitions.dueOf("HEADS") }),
+      table.queryAllLagging(ChainHead, {
+        index: "byDue",
+        partition: indexPartitions.dueOf("HEADS"),
+        isRechecked: true,
+      }),
     markCheckpointed: async (heads) => {
       const batches = Array.from({ length: Math.ceil(heads.length / batchSize) }, (_, index) =>
         heads.slice(index * batchSize, (index + 1) * batchSize),

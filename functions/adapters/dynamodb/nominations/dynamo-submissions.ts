@@ -38,13 +38,13 @@ const awaitedPartition = (allianceId: string): string => `AWAITED-ANSWERS#${alli
 /** Creates the DynamoDB store of submissions. Each shares a partition with its files and answers. */
 export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
   const listByAlliance: SubmissionStore["listByAlliance"] = (allianceId) =>
-    table.queryAll(ProvinceSubmission, {
+    table.queryTracked(ProvinceSubmission, {
       index: "byPlace",
       partition: alliancePartition(allianceId),
       newestFirst: true,
     });
   const listAnswersByDate: SubmissionStore["listAnswersByDate"] = (allianceId, from, until) =>
-    table.queryAll(SubmissionAnswer, {
+    table.queryAllLagging(SubmissionAnswer, {
       index: "byPlace",
       partition: answersPartition(allianceId),
       prefix: from,
@@ -118,7 +118,7 @@ export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
     },
 
     listUnsubmitted: (allianceId, cursor) =>
-      table.query(UnsubmittedNomination, {
+      table.queryLagging(UnsubmittedNomination, {
         index: "byPlace",
         partition: indexPartitions.placeOfUnsubmitted(allianceId),
         projection: Object.keys(UnsubmittedNomination.shape),
@@ -167,7 +167,7 @@ const maxAwaitedAnswers = 20;
 export const listAwaitedAnswers = (table: WorkTable, allianceId: string) =>
   allianceId === nationalAllianceId
     ? listDeskNotices(table, AwaitedAnswer, "AWAITED-ANSWER")
-    : table.queryAll(
+    : table.queryAllLagging(
         AwaitedAnswer,
         { index: "byHolder", partition: awaitedPartition(allianceId), newestFirst: true },
         maxAwaitedAnswers,

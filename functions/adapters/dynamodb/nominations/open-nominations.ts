@@ -14,6 +14,7 @@ import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import { getCursorAttribute, encodeCursor } from "../list-cursor.ts";
 import { matchesNameSuffix, buildNameQuery } from "./name-index.ts";
+import type { IndexQuery } from "../table-query.ts";
 import type { WorkTable } from "../work-table.ts";
 
 const pageSize = 50;
@@ -113,7 +114,7 @@ const findIdsByName = async (
   const nameQuery = buildNameQuery("NOMINEES", suffix);
   if (!nameQuery) return { ids: [] };
   const query = { ...nameQuery, ...paging, projection: ["id"] };
-  const { items, ...rest } = await table.query(Nomination.pick({ id: true }), query);
+  const { items, ...rest } = await table.queryLagging(Nomination.pick({ id: true }), query);
   return { ids: items.map(({ id }) => id), ...rest };
 };
 
@@ -124,7 +125,7 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
     schema,
     partitions = indexPartitions.dueOfNominations(),
     ...queryOptions
-  }: Pick<Parameters<WorkTable["query"]>[1], "hasAttribute" | "limit" | "projection"> & {
+  }: Pick<IndexQuery, "hasAttribute" | "limit" | "projection"> & {
     readonly schema: Schema;
     readonly partitions?: readonly string[];
   },
@@ -135,7 +136,7 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
   const id = Id.safeParse(position.split("#")[1]);
   const shardPages = await Promise.all(
     partitions.map((partition) =>
-      table.query(schema, {
+      table.queryLagging(schema, {
         index: "byDue",
         partition,
         limit: matches ? Math.max(scanLimit, limit) : Math.ceil(limit / 2),

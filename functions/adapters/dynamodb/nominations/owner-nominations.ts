@@ -17,7 +17,7 @@ const maxSortKey = "9999";
 export const createListCreatedSince =
   (table: WorkTable): NominationStore["listCreatedSince"] =>
   (ownerId, from) =>
-    table.queryAll(NominationSummary, {
+    table.queryTracked(NominationSummary, {
       index: "byPlace",
       partition: indexPartitions.placeOfOwner(ownerId),
       prefix: from,
@@ -35,7 +35,7 @@ export const createListByOwner =
     const placePK = indexPartitions.placeOfOwner(ownerId);
     const cursorBefore = (before: string) =>
       encodeCursor({ placePK, placeSK: `${before}#`, ...keys.nomination("n-") });
-    return table.query(Nomination, {
+    return table.queryLagging(Nomination, {
       index: "byPlace",
       partition: placePK,
       newestFirst: true,

@@ -8,7 +8,7 @@ import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
+import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildEditedRowWrites } from "./edited-rows.ts";
 import { SeatListRow } from "./registry-writes.ts";
@@ -34,7 +34,7 @@ export const createMergerMethods = (
           event: { kind, at, actor, facts },
           writes: [
             ...buildEditedRowWrites(await change()),
-            ...(proposal ? [buildProposalWrite(proposal)] : []),
+            ...buildProposalWrites(proposal),
             ...buildOutboxWrites(mails, at),
           ],
         };

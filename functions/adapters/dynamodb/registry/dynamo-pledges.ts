@@ -80,14 +80,14 @@ export const createPledgeMethods = (
     ]);
   },
   listPledgesByAlliance: (campaignYear, allianceId, cursor) =>
-    table.query(Pledge, {
+    table.queryLagging(Pledge, {
       index: "byPlace",
       partition: indexPartitions.placeOfPledges(campaignYear, allianceId),
       limit: pageSize,
       cursor,
     }),
   listPledgedIds: async (campaignYear, allianceId) => {
-    const rows = await table.queryAll(Pledge.pick({ organisationId: true }), {
+    const rows = await table.queryAllLagging(Pledge.pick({ organisationId: true }), {
       index: "byPlace",
       partition: indexPartitions.placeOfPledges(campaignYear, allianceId),
       hasAttribute: "signed",

@@ -1,5 +1,5 @@
 import { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
-import { Organisation, Person, PersonRole } from "../../../../schemas/registry/registry.ts";
+import { Organisation, Person } from "../../../../schemas/registry/registry.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import {
   RegistryImport,
@@ -11,9 +11,10 @@ import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { RegistrySheetStore } from "../../../ports/registry/seat-changes.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { loadSeatLogHead, writeWithSeatLog, listImportIds } from "../seats/dynamo-seat-log.ts";
-import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
-import { buildRoleQuery, SeatListRow } from "./registry-writes.ts";
+import { findPeopleByEmail } from "./people-by-email.ts";
+import { SeatListRow } from "./registry-writes.ts";
+import { listProvinceUnits } from "./unit-names.ts";
 import { buildSheetPartWrites, applyPendingSheetParts } from "./sheet-parts.ts";
 import type { WorkTable } from "../work-table.ts";
 
@@ -25,9 +26,6 @@ const ttlSeconds = validSeconds + 7 * 86_400;
 
 /** Parts per transaction, which is limited to 4 MB. */
 const batchSize = 50;
-
-/** From this many people on, scanning the email index is faster than reading them by key. */
-const indexScanThreshold = 5_000;
 
 /**
  * If more events were logged since validation, the import counts as outdated without checking them.
@@ -58,56 +56,23 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
     );
   };
 
-  /** Loads people by id, scanning the email index for nationwide lists. */
-  const loadPeople = async (ids: ReadonlySet<string>): Promise<Person[]> => {
-    if (ids.size < indexScanThreshold) return table.getMany(Person, [...ids].map(keys.person));
-    const batches = await mapInBatches(indexPartitions.placesOfEmails(), async (partition) => {
-      const sheetId = Object.keys(Person.shape);
-      const rows = await table.queryAll(Person, {
-        index: "byPlace",
-        partition,
-        projection: sheetId,
-      });
-      return rows.filter(({ id }) => ids.has(id));
-    });
-    const people = batches.flat();
-    const loadedIds = new Set(people.map(({ id }) => id));
-    // Older rows are not in the sharded email index.
-    const missingIds = [...ids].filter((id) => !loadedIds.has(id));
-    return [...people, ...(await table.getMany(Person, missingIds.map(keys.person)))];
-  };
-
   const listUnits = async (
     provinces: readonly string[],
     day: LocalDate,
   ): Promise<UnitWithOfficers[]> => {
-    const organisations = await mapInBatches(provinces, (province) =>
-      table.queryAll(Organisation, {
-        index: "byPlace",
-        partition: indexPartitions.placeOfProvince(province),
-        projection: Object.keys(Organisation.shape),
-      }),
+    const active = (
+      await mapInBatches(provinces, (province) => listProvinceUnits(table, province, day))
+    ).flat();
+    const seats = await table.getMany(
+      SeatListRow,
+      active.map(({ id }) => keys.organisationSeats(id)),
     );
-    const active = organisations.flat().filter((organisation) => isInForce(organisation, day));
-    // The index of officers is nationwide, so a single province reads its units' own rows.
-    const roles =
-      provinces.length === 1
-        ? (
-            await table.getMany(
-              SeatListRow,
-              active.map(({ id }) => keys.organisationSeats(id)),
-            )
-          )
-            .flat()
-            .filter(({ role }) => role === "officer")
-        : await table.queryAll(PersonRole, {
-            ...buildRoleQuery("officer"),
-            projection: Object.keys(PersonRole.shape),
-          });
+    const roles = seats.flat().filter(({ role }) => role === "officer");
     const officers = new Map(active.map(({ id }) => [id, new Set<string>()]));
     for (const role of roles)
       if (isInForce(role, day)) officers.get(role.organisationId)?.add(role.personId);
-    const people = await loadPeople(new Set([...officers.values()].flatMap((rows) => [...rows])));
+    const ids = new Set([...officers.values()].flatMap((rows) => [...rows]));
+    const people = await table.getMany(Person, [...ids].map(keys.person));
     const byId = new Map(people.map((person) => [person.id, person]));
     return active.map((organisation) => ({
       organisation,
@@ -118,15 +83,7 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
   return {
     listUnits,
 
-    findPeopleByEmail: async (emails) => {
-      const emailSet = new Set(emails);
-      const partitions = [...new Set(emails.map(indexPartitions.placeOfEmail))];
-      const batches = await mapInBatches(partitions, async (partition) => {
-        const rows = await table.queryAll(Person, { index: "byPlace", partition });
-        return rows.filter(({ email }) => emailSet.has(email.toLowerCase()));
-      });
-      return batches.flat();
-    },
+    findPeopleByEmail: (emails) => findPeopleByEmail(table, emails),
 
     save: async (sheet, changes) => {
       const ttl = Math.floor(Date.parse(sheet.at) / 1000) + ttlSeconds;

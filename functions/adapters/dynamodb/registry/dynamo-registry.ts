@@ -8,7 +8,7 @@ import {
 import { compareNames } from "../../../../schemas/values/name-order.ts";
 import type { Registry, SeatHolder } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { createJoinRequestMethods } from "../seats/join-requests.ts";
+import { buildJoinRequestWrites, createJoinRequestMethods } from "../seats/join-requests.ts";
 import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { createSeasonMethods } from "./dynamo-seasons.ts";
@@ -24,18 +24,14 @@ import { createPastAwardMethods } from "../awards/dynamo-past-awards.ts";
 import { createPledgeMethods } from "./dynamo-pledges.ts";
 import { createRegulationMethods } from "./dynamo-regulations.ts";
 import { createScaleMethods } from "./dynamo-scales.ts";
-import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
+import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey, keys } from "../keys.ts";
-import {
-  buildMergerEffectWrites,
-  buildRoleQuery,
-  buildUnitNameWrites,
-  buildOrganisationWrite,
-  SeatListRow,
-} from "./registry-writes.ts";
+import { buildMergerEffectWrites, buildRoleQuery, SeatListRow } from "./registry-writes.ts";
 import { searchSeatsByName, searchUnitsByName } from "../seats/search-seats.ts";
-import { createUnitNameMethods } from "./unit-names.ts";
+import { createUnitNameMethods, listProvinceUnits } from "./unit-names.ts";
+import { findPeopleByEmail } from "./people-by-email.ts";
+import { forceClaims } from "../indexes/claims.ts";
 import type { WorkTable } from "../work-table.ts";
 import { createLegalChangeMethods } from "./dynamo-legal-changes.ts";
 
@@ -51,15 +47,8 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
   const findOrganisations = (ids: readonly string[]) =>
     table.getMany(Organisation, [...new Set(ids)].map(keys.organisation));
 
-  const findPersonByEmail = async (email: string) => {
-    const { items } = await table.query(Person, {
-      index: "byPlace",
-      partition: indexPartitions.placeOfEmail(email),
-      prefix: `${email.toLowerCase()}#`,
-      limit: 1,
-    });
-    return items.at(0);
-  };
+  const findPersonByEmail = async (email: string) =>
+    (await findPeopleByEmail(table, [email])).at(0);
 
   const attachPeople = async (
     roles: readonly PersonRole[],
@@ -89,15 +78,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       index: "byQueue" as const,
       partition: indexPartitions.queueOfRole("administrator"),
     };
-    return (await table.queryAll(PersonRole, query)).filter((seat) => isInForce(seat, day));
-  };
-
-  const listOrganisations = async (province: string, day: string) => {
-    const rows = await table.queryAll(Organisation, {
-      index: "byPlace",
-      partition: indexPartitions.placeOfProvince(province),
-    });
-    return rows.filter((organisation) => isInForce(organisation, day));
+    return (await table.queryTracked(PersonRole, query)).filter((seat) => isInForce(seat, day));
   };
 
   return {
@@ -105,12 +86,12 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     findOrganisations,
     listAlliances: async () => {
       const partition = indexPartitions.queueOfAlliances();
-      const alliances = await table.queryAll(Organisation, { index: "byQueue", partition });
+      const alliances = await table.queryTracked(Organisation, { index: "byQueue", partition });
       return alliances.toSorted((a, b) => compareNames(a.province, b.province));
     },
-    listOrganisations,
+    listOrganisations: (province, day) => listProvinceUnits(table, province, day),
     listOrganisationsPage: async (province, day, cursor) => {
-      const page = await table.query(Organisation, {
+      const page = await table.queryLagging(Organisation, {
         index: "byPlace",
         partition: indexPartitions.placeOfProvince(province),
         limit: pageSize,
@@ -120,7 +101,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     },
     ...createUnitNameMethods(table),
     findAllianceByProvince: async (province, day) => {
-      const alliances = await table.queryAll(Organisation, {
+      const alliances = await table.queryTracked(Organisation, {
         index: "byPlace",
         partition: indexPartitions.placeOfProvince(province),
         prefix: "provincial-alliance#",
@@ -141,18 +122,9 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     listSeatsByOrganisation,
     searchAllUnits: (name, where) => searchUnitsByName(table, name, where),
     listFirstSeatsByRole: async (role, limit) =>
-      (await table.query(PersonRole, { ...buildRoleQuery(role), limit })).items,
-    wasRoleEverHeld: async (role) => {
-      const hasRows = async (query: Parameters<typeof table.query>[1]) =>
-        (await table.query(PersonRole, { ...query, limit: 1 })).items.length > 0;
-      const legacy = {
-        index: "byQueue",
-        partition: indexPartitions.queueOfLegacyRole(role),
-      } as const;
-      return (await hasRows(buildRoleQuery(role))) || hasRows(legacy);
-    },
+      (await table.queryLagging(PersonRole, { ...buildRoleQuery(role), limit })).items,
     listHoldersByRole: async (role, day) => {
-      const rows = await table.queryAll(PersonRole, buildRoleQuery(role));
+      const rows = await table.queryTracked(PersonRole, buildRoleQuery(role));
       return attachPeople(rows.filter((holder) => isInForce(holder, day)));
     },
     listNonOfficerSeats,
@@ -208,7 +180,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
             writes: [
               ...buildJoinRequestWrites(answeredRequest),
               ...buildEditedRowWrites(editedRows),
-              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildProposalWrites(proposal),
               ...buildOutboxWrites(mails, at),
             ],
           };
@@ -217,7 +189,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
         await findEditedProvinces(table, rows),
       ),
     saveMergerEffects: async (organisations) => {
-      const writes = organisations.flatMap(buildMergerEffectWrites);
+      const writes = forceClaims(organisations.flatMap(buildMergerEffectWrites));
       for (let at = 0; at < writes.length; at += registryBatchSize) {
         await table.write(writes.slice(at, at + registryBatchSize));
       }
@@ -231,9 +203,3 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     ...createMergerMethods(table, clock),
   };
 };
-
-/** Builds the writes for the next version of a join request, with an optimistic lock. */
-const buildJoinRequestWrites = (unit: Organisation | undefined) =>
-  unit?.joining
-    ? [buildOrganisationWrite(unit, unit.joining.version - 1), ...buildUnitNameWrites(unit)]
-    : [];

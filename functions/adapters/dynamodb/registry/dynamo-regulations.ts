@@ -7,7 +7,7 @@ import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildProposalWrite } from "../seats/dynamo-seat-changes.ts";
+import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 
 /**
@@ -42,7 +42,7 @@ export const createRegulationMethods = (
             event: { kind: regulation.withdrawn ? "withdrawn" : "regulated", at, actor, facts },
             writes: [
               { put: { ...keys.regulation(regulation.id), ...regulation } },
-              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildProposalWrites(proposal),
               ...buildOutboxWrites(mails, at),
             ],
           };

@@ -25,17 +25,19 @@ export const createSeasonMethods = (
       index: "byPlace",
       partition: indexPartitions.placeOfClusters(year, allianceId),
     } as const;
-    return (await table.queryAll(Cluster, query)).toSorted((a, b) => compareNames(a.name, b.name));
+    return (await table.queryTracked(Cluster, query)).toSorted((a, b) =>
+      compareNames(a.name, b.name),
+    );
   },
   findSeason: (id) => table.get(Season, keys.season(id)),
   listSeasons: (allianceId) =>
-    table.queryAll(Season, {
+    table.queryTracked(Season, {
       index: "byPlace",
       partition: indexPartitions.placeOfSeasons(allianceId),
       newestFirst: true,
     }),
   listProvincialSeasonsClosing: (from, until) =>
-    table.queryAll(Season, {
+    table.queryAllLagging(Season, {
       index: "byDue",
       partition: indexPartitions.dueOf("PROVINCIAL-SEASONS"),
       prefix: from,

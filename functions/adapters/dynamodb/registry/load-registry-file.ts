@@ -35,6 +35,7 @@ import {
   writeWithSeatLog,
 } from "../seats/dynamo-seat-log.ts";
 import { indexPartitions } from "../index-partitions.ts";
+import { forceClaims } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildMiddleNameWrites, buildPersonNameKeys } from "../nominations/name-index.ts";
 import { buildObjectionWrite } from "../publications.ts";
@@ -85,7 +86,7 @@ export const createRegistryImporter = (
     const version = before.version + (event ? (before.version === 0 ? 2 : 1) : 0);
     const when = version === 0 ? "absent" : { version };
     // Migrated rows may also be in the file, and a transaction cannot include a row twice.
-    for (const batch of [...toBatches(migrationWrites), ...toBatches(writes)]) {
+    for (const batch of [migrationWrites, writes].map(forceClaims).flatMap(toBatches)) {
       await table.write([{ check: keys.seatLogHead(), when }, ...batch]);
     }
   };
@@ -132,18 +133,19 @@ const Layout = z.object({ layout: z.int() });
 
 /**
  * Builds the writes that migrate stored rows to the current registry layout. Empty if they are up
- * to date.
+ * to date. A row that an index still misses has just been written in the current layout.
  */
 const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => {
-  const alliances = await table.queryAll(Organisation, {
+  const alliances = await table.queryTracked(Organisation, {
     index: "byQueue",
     partition: indexPartitions.queueOfAlliances(),
   });
   const provinces = [...new Set(alliances.map(({ province }) => province))];
   const units = await mapInBatches(provinces, (province) =>
-    table.queryAll(Organisation, {
+    table.queryAllLagging(Organisation, {
       index: "byPlace",
       partition: indexPartitions.placeOfProvince(province),
+      isRechecked: true,
     }),
   );
   const rolePartitions = new Set(
@@ -153,19 +155,20 @@ const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => 
     ]),
   );
   const roles = await mapInBatches([...rolePartitions], (partition) =>
-    table.queryAll(PersonRole, { index: "byQueue", partition }),
+    table.queryAllLagging(PersonRole, { index: "byQueue", partition, isRechecked: true }),
   );
   const people = await table.getMany(
     Person,
     [...new Set(roles.flat().map(({ personId }) => personId))].map(keys.person),
   );
-  const joinRequests = await table.queryAll(Organisation, {
+  const joinRequests = await table.queryTracked(Organisation, {
     index: "byDue",
     partition: indexPartitions.dueOf("UNITS"),
   });
-  const objections = await table.queryAll(Objection, {
+  const objections = await table.queryAllLagging(Objection, {
     index: "byHolder",
     partition: indexPartitions.holderOfLegacyObjections(),
+    isRechecked: true,
   });
   return [
     ...objections.map(buildObjectionWrite),

@@ -37,7 +37,7 @@ import { buildAwardKey } from "./registry-writes.ts";
  * score comparisons.
  */
 export const rebuildNominationSums = async (table: WorkTable): Promise<TableWrite[]> => {
-  const seasons = await table.queryAll(Season, {
+  const seasons = await table.queryTracked(Season, {
     index: "byPlace",
     partition: indexPartitions.placeOfSeasons(),
   });
@@ -82,12 +82,15 @@ export const rebuildNominationSums = async (table: WorkTable): Promise<TableWrit
 
 /** Builds the writes that recompute the totals of awards granted by numbered decisions. */
 export const rebuildGrantSums = async (table: WorkTable): Promise<TableWrite[]> => {
-  const seasons = await table.queryAll(Season, {
+  const seasons = await table.queryTracked(Season, {
     index: "byPlace",
     partition: indexPartitions.placeOfSeasons(),
   });
   const batches = await mapInBatches(seasons, ({ id }) =>
-    table.queryAll(Decision, { index: "byPlace", partition: indexPartitions.placeOfDecisions(id) }),
+    table.queryTracked(Decision, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfDecisions(id),
+    }),
   );
   const numbered = batches.flat().filter(({ number }) => number !== undefined);
   const ids = numbered.flatMap(({ awardees }) =>
@@ -142,7 +145,10 @@ const buildReplacementWrites = <Sum extends object>(
 
 const loadAwards = async (table: WorkTable, years: readonly number[]): Promise<PastAward[]> => {
   const batches = await mapInBatches(years, (year) =>
-    table.queryAll(PastAward, { index: "byPlace", partition: indexPartitions.placeOfAwards(year) }),
+    table.queryTracked(PastAward, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfAwards(year),
+    }),
   );
   return batches.flat();
 };

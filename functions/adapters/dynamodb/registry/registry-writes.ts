@@ -20,7 +20,8 @@ import {
   buildNameIndexKeys,
   buildPersonNameKeys,
 } from "../nominations/name-index.ts";
-import type { TableWrite } from "../table-writes.ts";
+import { buildClaimWrite } from "../indexes/claims.ts";
+import type { Claim, TableWrite } from "../table-writes.ts";
 
 type Put = Extract<TableWrite, { readonly put: unknown }>;
 
@@ -52,7 +53,27 @@ export const buildPersonWrites = (person: Person): Put[] => [
     },
   },
   ...buildMiddleNameWrites(person),
+  buildClaimWrite(toEmailClaim(person)),
 ];
+
+/** An address signs in one person. */
+export const toEmailClaim = ({ id, email }: Pick<Person, "email" | "id">): Claim => ({
+  kind: "email",
+  value: email.toLowerCase(),
+  holder: keys.person(id),
+  isHeldBy: (row) => String(row["email"]).toLowerCase() === email.toLowerCase(),
+});
+
+/**
+ * Of a province's units without an end, one has each registration number. `numbered` is the index
+ * partition that names the two, and the holder is the unit's name row.
+ */
+export const toNumberClaim = (holder: ItemKey, numbered: string): Claim => ({
+  kind: "registration-number",
+  value: numbered,
+  holder,
+  isHeldBy: (row) => row["queuePK"] === numbered && row["until"] === undefined,
+});
 
 export function buildEmailIndexKeys({ id, email }: Pick<Person, "email" | "id">) {
   return { placePK: indexPartitions.placeOfEmail(email), placeSK: `${email.toLowerCase()}#${id}` };
@@ -119,7 +140,13 @@ export const buildUnitNameWrites = (organisation: Organisation): Put[] => {
     queuePK: indexPartitions.queueOfRegistrationNumber(province, number),
     queueSK: id,
   };
-  return [{ put: { ...keys.unitName(province, id), ...nameKeys, ...numberKeys, ...fields } }];
+  const key = keys.unitName(province, id);
+  return [
+    { put: { ...key, ...nameKeys, ...numberKeys, ...fields } },
+    ...(numberKeys && until === undefined
+      ? [buildClaimWrite(toNumberClaim(key, numberKeys.queuePK))]
+      : []),
+  ];
 };
 
 /**

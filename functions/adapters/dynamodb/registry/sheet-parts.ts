@@ -9,10 +9,11 @@ import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { keepFormerFacts } from "./edited-rows.ts";
-import { buildRegistryWrites } from "./registry-writes.ts";
+import { forceClaims, isClaimWrite } from "../indexes/claims.ts";
+import { buildPersonWrites, buildRegistryWrites, buildUnitNameWrites } from "./registry-writes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildMiddleNameWrites, isMiddleNameWrite } from "../nominations/name-index.ts";
+import { isMiddleNameWrite } from "../nominations/name-index.ts";
 
 /**
  * One transaction of a spreadsheet import: its pending changes, or a flag that they were written.
@@ -46,12 +47,12 @@ export const buildSheetPartWrites = (
   let capacity = 0;
   for (const change of changes) {
     const { organisations, people, roles, mails, clusters = [] } = change;
-    // An organisation also writes its name row, a person the rows of middle names, and a seat the
-    // person's and the organisation's seat lists.
+    // An organisation also writes its name row, a person the rows of middle names, a seat the
+    // person's and the organisation's seat lists, and a number or an address its claim.
     const size =
-      2 * organisations.length +
-      people.length +
-      people.flatMap(buildMiddleNameWrites).length +
+      organisations.length +
+      organisations.flatMap(buildUnitNameWrites).length +
+      people.flatMap(buildPersonWrites).length +
       3 * roles.length +
       mails.length +
       clusters.length;
@@ -127,9 +128,13 @@ const applyPart = async (
   // A spreadsheet adds people but renames none.
   const kept = await keepFormerFacts(table, { organisations: edited }, committedAt);
   const organisations = [...added, ...kept.organisations];
-  const all = [...buildRegistryWrites({ ...rows, organisations }), ...buildOutboxWrites(mails, at)];
-  // An earlier release filled its parts without counting the rows of middle names. Those go first.
-  const early = all.length > maxWritesPerPart ? all.filter(isMiddleNameWrite) : [];
+  const all = forceClaims([
+    ...buildRegistryWrites({ ...rows, organisations }),
+    ...buildOutboxWrites(mails, at),
+  ]);
+  // An earlier release filled its parts without counting middle names and claims. Those go first.
+  const isLookup = (write: TableWrite) => isMiddleNameWrite(write) || isClaimWrite(write);
+  const early = all.length > maxWritesPerPart ? all.filter(isLookup) : [];
   await mapInBatches(early, (write) => table.write([write]));
   try {
     await table.write([

@@ -1,4 +1,7 @@
-import { UnitName } from "../../../../schemas/registry/registry.ts";
+import * as z from "zod";
+import type { LocalDate } from "../../../../schemas/primitives.ts";
+import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
+import { Organisation, UnitName } from "../../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
 import {
   matchesSearch,
@@ -8,6 +11,7 @@ import {
 } from "../../../../schemas/values/normalise-text.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
+import { claimKey, ClaimRow } from "../indexes/claims.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
@@ -40,22 +44,55 @@ export const createUnitNameMethods = (
     const { province, name, registrationNumber = "" } = unit;
     const number = normaliseRegistrationNumber(registrationNumber);
     const [byName, byNumber] = await Promise.all([
-      table.query(UnitName, {
+      table.queryLagging(UnitName, {
         index: "byPlace",
         partition: indexPartitions.placeOfUnitName(province, normaliseUnitName(name)),
         limit: maxDuplicates,
       }),
       number === ""
-        ? { items: [] }
-        : table.query(UnitName, {
-            index: "byQueue",
-            partition: indexPartitions.queueOfRegistrationNumber(province, number),
-            limit: maxDuplicates,
-          }),
+        ? []
+        : findByNumber(table, indexPartitions.queueOfRegistrationNumber(province, number)),
     ]);
-    return [...byName.items, ...byNumber.items].filter((candidate) => isInForce(candidate, day));
+    return [...byName.items, ...byNumber].filter((candidate) => isInForce(candidate, day));
   },
 });
+
+/** The claim row knows a new number. The index adds ended units, and those not yet claimed. */
+async function findByNumber(table: WorkTable, partition: string): Promise<UnitName[]> {
+  const [claim, indexed] = await Promise.all([
+    table.get(ClaimRow, claimKey("registration-number", partition)),
+    table.queryAllLagging(
+      UnitName,
+      { index: "byQueue", partition, isRechecked: true },
+      maxDuplicates,
+    ),
+  ]);
+  const NumberedName = UnitName.extend({ queuePK: z.string().optional() });
+  const holder = claim && (await table.get(NumberedName, claim.holder));
+  return holder?.queuePK === partition && !indexed.some(({ id }) => id === holder.id)
+    ? [UnitName.parse(holder), ...indexed]
+    : indexed;
+}
+
+/** Lists a province's active organisations by kind and name. Their name rows say which there are. */
+export async function listProvinceUnits(
+  table: WorkTable,
+  province: string,
+  day: LocalDate,
+): Promise<Organisation[]> {
+  const query = { partition: keys.unitName(province, "").PK, projection: ["id"] };
+  const names = await table.queryAll(UnitName.pick({ id: true }), query);
+  const units = await table.getMany(
+    Organisation,
+    names.map(({ id }) => keys.organisation(id)),
+  );
+  // A unit that a merger moved keeps its name row in the old province.
+  return units
+    .filter((unit) => unit.province === province && isInForce(unit, day))
+    .map((unit) => ({ unit, sortKey: `${unit.kind}#${toUnitSortKey(unit.name)}#${unit.id}` }))
+    .toSorted((a, b) => (a.sortKey < b.sortKey ? -1 : 1))
+    .map(({ unit }) => unit);
+}
 
 /** Returns a text that every name row with all the words of a search contains. */
 export function findFilterWord(search: string): string | undefined {

@@ -3,17 +3,19 @@ import type { SeatChangeStore } from "../../../ports/registry/seat-changes.ts";
 import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { indexPartitions } from "../index-partitions.ts";
+import { buildLeaveWrite } from "../indexes/tracked-lists.ts";
 import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
+const pendingProposals = { index: "byDue", partition: indexPartitions.dueOf("SEATS") } as const;
+
 /** Creates the DynamoDB store for the seat log and for proposals to change a deciding seat. */
 export const dynamoSeatChanges = (table: WorkTable): SeatChangeStore => ({
   find: (id) => table.get(SeatProposal, keys.seatProposal(id)),
-  listPending: () =>
-    table.queryAll(SeatProposal, { index: "byDue", partition: indexPartitions.dueOf("SEATS") }),
+  listPending: () => table.queryTracked(SeatProposal, pendingProposals),
   save: (proposal, event, mails = [], precondition) => {
-    const writes = [buildProposalWrite(proposal), ...buildOutboxWrites(mails, event.at)];
+    const writes = [...buildProposalWrites(proposal), ...buildOutboxWrites(mails, event.at)];
     return writeWithSeatLog(table, () => Promise.resolve({ event, writes }), precondition);
   },
   listEvents: async (latest) => {
@@ -30,15 +32,19 @@ function listEventPage(table: WorkTable, limit: number, cursor?: string) {
 }
 
 /**
- * Builds the write for a seat proposal, with an optimistic lock. It is indexed as pending until it
+ * Builds the writes for a seat proposal, with an optimistic lock. It is indexed as pending until it
  * is answered.
  */
-export const buildProposalWrite = (proposal: SeatProposal): TableWrite => ({
-  put: {
-    ...keys.seatProposal(proposal.id),
-    ...(!proposal.answer && { duePK: indexPartitions.dueOf("SEATS"), dueSK: proposal.expires }),
-    ...proposal,
-    version: proposal.version + 1,
-  },
-  when: proposal.version === 0 ? "absent" : { version: proposal.version },
-});
+export function buildProposalWrites(proposal: SeatProposal | undefined): TableWrite[] {
+  if (!proposal) return [];
+  const { id, answer, expires, version } = proposal;
+  const key = keys.seatProposal(id);
+  const indexKeys = !answer && { duePK: pendingProposals.partition, dueSK: expires };
+  return [
+    {
+      put: { ...key, ...indexKeys, ...proposal, version: version + 1 },
+      when: version === 0 ? "absent" : { version },
+    },
+    ...(answer ? [buildLeaveWrite(pendingProposals, key, expires)] : []),
+  ];
+}

@@ -122,7 +122,7 @@ export const writeWithSeatLog = async (
 /** Builds the log's first event, which records the deciding seats that existed before the log. */
 export const buildInitialEvent = async (table: WorkTable, at: Instant): Promise<NewSeatEvent> => {
   const roles = await Promise.all(
-    seatRules.deciding.map((role) => table.queryAll(PersonRole, buildRoleQuery(role))),
+    seatRules.deciding.map((role) => table.queryTracked(PersonRole, buildRoleQuery(role))),
   );
   const seats = serialiseSeats(await attachEmails(table, roles.flat(), []));
   return { kind: "begun", at, actor: { kind: "system" }, facts: { seats } };

@@ -2,9 +2,19 @@ import { Organisation } from "../../../../schemas/registry/registry.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildOrganisationIndexKeys } from "../registry/registry-writes.ts";
+import { isJoinRequestPending } from "../../../platform/pure/join-status.ts";
+import { buildLeaveWrite } from "../indexes/tracked-lists.ts";
+import { keys } from "../keys.ts";
+import type { TableWrite } from "../table-writes.ts";
+import {
+  buildOrganisationIndexKeys,
+  buildOrganisationWrite,
+  buildUnitNameWrites,
+} from "../registry/registry-writes.ts";
 
 const pageSize = 25;
+
+const openRequests = { index: "byDue", partition: indexPartitions.dueOf("UNITS") } as const;
 
 /**
  * Creates the registry's methods that list cooperatives' join requests, nationwide or by province.
@@ -12,12 +22,11 @@ const pageSize = 25;
 export const createJoinRequestMethods = (
   table: WorkTable,
 ): Pick<Registry, "listUnansweredJoinRequests" | "listOpenJoinRequests"> => ({
-  listOpenJoinRequests: () =>
-    table.queryAll(Organisation, { index: "byDue", partition: indexPartitions.dueOf("UNITS") }),
+  listOpenJoinRequests: () => table.queryTracked(Organisation, openRequests),
   listUnansweredJoinRequests: async (provinces, from = "0") => {
     const queries =
       provinces === undefined
-        ? [{ index: "byDue" as const, partition: indexPartitions.dueOf("UNITS") }]
+        ? [openRequests]
         : provinces.map((province) => ({
             index: "byPlace" as const,
             partition: indexPartitions.placeOfJoinRequests(province),
@@ -25,7 +34,7 @@ export const createJoinRequestMethods = (
     const pages = await Promise.all(
       queries.map((query) =>
         // Both indexes are sorted by the time of the request.
-        table.query(Organisation, {
+        table.queryLagging(Organisation, {
           ...query,
           prefix: from,
           throughPrefix: "9",
@@ -45,3 +54,16 @@ export const createJoinRequestMethods = (
     };
   },
 });
+
+/** Builds the writes for the next version of a join request, with an optimistic lock. */
+export function buildJoinRequestWrites(unit: Organisation | undefined): TableWrite[] {
+  if (!unit?.joining) return [];
+  const { id, joining } = unit;
+  return [
+    buildOrganisationWrite(unit, joining.version - 1),
+    ...buildUnitNameWrites(unit),
+    ...(isJoinRequestPending(joining)
+      ? []
+      : [buildLeaveWrite(openRequests, keys.organisation(id), joining.at)]),
+  ];
+}

@@ -14,6 +14,7 @@ import {
   buildNameQuery,
   buildNameStartQuery,
 } from "../nominations/name-index.ts";
+import type { IndexQuery } from "../table-query.ts";
 import type { WorkTable } from "../work-table.ts";
 import { SeatListRow } from "../registry/registry-writes.ts";
 import { findFilterWord } from "../registry/unit-names.ts";
@@ -73,15 +74,17 @@ export async function searchUnitsByName(table: WorkTable, name: string, where: U
 /** The searches for seats and for units share this query through the request cache. */
 async function findUnitsByEnd(table: WorkTable, search: string): Promise<Found<Organisation>> {
   const query = buildNameQuery("UNITS", search);
-  const items = query ? await table.queryAll(Organisation, query, maxMatches + 1) : [];
+  const items = query ? await table.queryAllLagging(Organisation, query, maxMatches + 1) : [];
   return { items, hasMore: false };
 }
 
 async function findFirstPeople(
   table: WorkTable,
-  query: Parameters<WorkTable["query"]>[1] | undefined,
+  query: IndexQuery | undefined,
 ): Promise<Found<Person>> {
-  const items = query ? await table.queryAll(Person, { ...query, projection }, maxMatches + 1) : [];
+  const items = query
+    ? await table.queryAllLagging(Person, { ...query, projection }, maxMatches + 1)
+    : [];
   return { items, hasMore: false };
 }
 
@@ -107,7 +110,7 @@ async function findPeopleByWords(table: WorkTable, search: string): Promise<Foun
   const words = [...new Set(normalisePersonForSearch(search).split(" "))].slice(-maxTriedWords);
   const pages = await mapInBatches(
     words.length > 1 ? words.flatMap((word) => buildNameQuery("PEOPLE", word) ?? []) : [],
-    (query) => table.query(Person, { ...query, projection, limit: maxScannedRows }),
+    (query) => table.queryLagging(Person, { ...query, projection, limit: maxScannedRows }),
   );
   return selectMatches(pages, search);
 }
@@ -116,7 +119,7 @@ async function findPeopleByWords(table: WorkTable, search: string): Promise<Foun
 async function findUnitsByWords(table: WorkTable, search: string): Promise<Found<UnitName>> {
   const nameContains = findFilterWord(search);
   if (nameContains === undefined) return { items: [], hasMore: false };
-  const alliances = await table.queryAll(Organisation, {
+  const alliances = await table.queryAllLagging(Organisation, {
     index: "byQueue",
     partition: indexPartitions.queueOfAlliances(),
   });

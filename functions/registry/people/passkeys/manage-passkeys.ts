@@ -112,7 +112,7 @@ const findPasskeyWatchers = async (
   owner: Person,
 ): Promise<readonly Person[]> => {
   const day = toLocalDate(clock.now());
-  const otherHolders = async (...roles: readonly RoleName[]) => {
+  const otherHolders = async (...roles: readonly Exclude<RoleName, "officer">[]) => {
     const holders = await mapInBatches(roles, (role) => registry.listHoldersByRole(role, day));
     const people = new Map(holders.flat().map(({ person }) => [person.id, person]));
     people.delete(owner.id);

@@ -129,6 +129,7 @@ export function createIndexLagger(forward: ForwardRequest, table: TableDefinitio
       } while (ExclusiveStartKey);
       lag = next;
     },
+    catchUp: () => inTurn(() => applyDueVersions(Infinity)),
     /** Also removes the copy that a killed host left. */
     stop,
   };

@@ -36,6 +36,8 @@ export type DynamodbEmulator = Emulator & {
   readonly requestCount: () => number;
   /** Brings the indexes up to date, and makes them lag from now on if `lag` is given. */
   readonly setIndexLag: (lag?: IndexLag) => Promise<void>;
+  /** Shows all writes so far in lagging indexes. Later ones lag again. */
+  readonly catchUpIndexes: () => Promise<void>;
 };
 
 /**
@@ -99,6 +101,7 @@ export const startDynamodb = async ({
     },
     requestCount: () => requestCount,
     setIndexLag,
+    catchUpIndexes: lagger.catchUp,
     get pid() {
       return database.pid();
     },

@@ -43,7 +43,7 @@ describe("chain heads covered by a checkpoint", () => {
     requestCount = 0;
     await markCheckpointed(pending);
     expect(await listAll()).toEqual(advanced);
-    // Two batches, each retried without its advanced head, plus one list query.
-    expect(requestCount).toBe(2 + 2 + 1);
+    // Two batches, each retried without its advanced head, plus the list and its recheck.
+    expect(requestCount).toBe(2 + 2 + 2);
   });
 });

@@ -18,7 +18,7 @@ async function importRows(rows: readonly RegistrySheetRow[]) {
   return { deps, requests };
 }
 
-it("writes a new cooperative and its officer in six items, and reads none of them", async () => {
+it("writes a new cooperative and its officer in seven items, and reads none of them", async () => {
   // Too many to email each officer.
   const rowCount = 320;
   const { requests } = await importRows(
@@ -31,10 +31,10 @@ it("writes a new cooperative and its officer in six items, and reads none of the
     })),
   );
   const bodies = Object.groupBy(requests, ({ operation }) => operation);
-  const partCount = 20;
+  const partCount = 23;
   const written = (bodies["TransactWriteItems"] ?? []).map(({ body }) => body).join("");
   expect(bodies["TransactWriteItems"]).toHaveLength(partCount);
-  expect(written.match(/"TableName"/gu)).toHaveLength(6 * rowCount + partCount);
+  expect(written.match(/"TableName"/gu)).toHaveLength(7 * rowCount + partCount);
   // The head of the log, the import and its parts.
   expect(requests).toHaveLength(3 + partCount);
   const indexEntries = written.match(/"(?:place|holder|queue|due)PK"/gu);

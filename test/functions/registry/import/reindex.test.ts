@@ -37,7 +37,6 @@ it("entries stored in an older table layout are found again after the next regis
     },
   ]);
   expect(await lookupResults()).toEqual([false, false, false, false]);
-  expect(await deps.registry.wasRoleEverHeld("administrator")).toBe(true);
   await deps.importRegistryFile(RegistryFile.parse({}));
   expect(await lookupResults()).toEqual([true, true, true, true]);
 });

@@ -1,0 +1,65 @@
+import * as z from "zod";
+import { StaleWrite } from "../../../platform/pure/errors.ts";
+import { invalidateRequestCache } from "../../../platform/request-cache.ts";
+import type { ReadItem } from "../batch-reader.ts";
+import { type ItemKey, sha256Hex } from "../keys.ts";
+import { type Claim, getWriteKey, type TableWrite } from "../table-writes.ts";
+
+/** `state` spells the holder as one string, for the condition of a write. */
+export const ClaimRow = z.object({
+  holder: z.object({ PK: z.string(), SK: z.string() }),
+  state: z.string(),
+});
+
+export const claimKey = (kind: Claim["kind"], value: string): ItemKey => ({
+  PK: `CLAIM#${kind}#${sha256Hex(value)}`,
+  SK: "CLAIM",
+});
+
+/**
+ * Builds the write of a claim row, for the transaction that gives the holder its value. The
+ * transaction throws `StaleWrite` if another row has that value.
+ */
+export const buildClaimWrite = (claim: Claim) => {
+  const { PK, SK } = claim.holder;
+  const row = { holder: { PK, SK }, state: `${PK} ${SK}` };
+  return { put: { ...claimKey(claim.kind, claim.value), ...row }, claim } satisfies TableWrite;
+};
+
+export const isClaimWrite = (write: TableWrite): boolean =>
+  "put" in write && write.put.PK.startsWith("CLAIM#");
+
+/**
+ * Makes the claims among the writes unconditional, for a bulk change that was validated as a whole
+ * and must not stop halfway. Of two claims of one value, the later stays.
+ */
+export function forceClaims(writes: readonly TableWrite[]): TableWrite[] {
+  const claims = writes.filter((write) => "put" in write && write.claim !== undefined);
+  const latest = new Map(claims.map((write) => [getWriteKey(write).PK, write]));
+  return writes.flatMap((write) => {
+    if (!("put" in write) || !write.claim) return [write];
+    return latest.get(write.put.PK) === write ? [{ put: write.put }] : [];
+  });
+}
+
+/** Makes each claim conditional on what its row says now. Throws `StaleWrite` if one is taken. */
+export async function resolveClaims(
+  read: ReadItem,
+  writes: readonly TableWrite[],
+): Promise<TableWrite[]> {
+  const resolved = writes.map(async (write): Promise<TableWrite[]> => {
+    if (!("put" in write) || !write.claim) return [write];
+    const { put, claim } = write;
+    const [row, own] = await Promise.all([read({ PK: put.PK, SK: put.SK }), read(claim.holder)]);
+    // A row keeps a value that it has, even if an earlier release gave it to another row too.
+    if (own && claim.isHeldBy(own)) return [];
+    if (!row) return [{ put, when: "absent" }];
+    const { holder, state } = ClaimRow.parse(row);
+    const rival = await read(holder);
+    if (!rival || !claim.isHeldBy(rival)) return [{ put, when: { state } }];
+    // The caller's own check missed the rival, so a second attempt must read again.
+    invalidateRequestCache();
+    throw new StaleWrite(`The ${claim.kind} for ${claim.holder.PK} is taken by ${state}`);
+  });
+  return (await Promise.all(resolved)).flat();
+}

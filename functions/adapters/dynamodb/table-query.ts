@@ -1,0 +1,128 @@
+import type { QueryCommandOutput } from "@aws-sdk/lib-dynamodb";
+import { maxKeyBytes, workTable, type IndexName } from "../../../schemas/runtime/tables.ts";
+import { createCachedReader } from "../../platform/request-cache.ts";
+import { callAws } from "../aws-errors.ts";
+import { truncateKey } from "./key-limits.ts";
+import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
+import type { TableClient } from "./table-client.ts";
+
+type PartitionQuery = {
+  readonly partition: string;
+  readonly prefix?: string;
+  /** Turns `prefix` into a range that ends with the last key that has this prefix. */
+  readonly throughPrefix?: string;
+  readonly newestFirst?: boolean;
+  readonly limit?: number;
+  readonly cursor?: string | undefined;
+  /** Filter: the item must have this attribute. */
+  readonly hasAttribute?: string | undefined;
+  /** The attributes to return. Index keys make up half of a stored row. */
+  readonly projection?: readonly string[];
+};
+
+/** A strongly consistent query on one partition of the table. */
+export type TableQuery = PartitionQuery & {
+  readonly index?: undefined;
+  /** Filter: `name` must contain this text. */
+  readonly nameContains?: string | undefined;
+  /** Filter: the item must be in force on this day. */
+  readonly inForceOn?: string | undefined;
+};
+
+/** A query on one partition of a secondary index, which is eventually consistent. */
+export type IndexQuery = PartitionQuery & {
+  readonly index: IndexName;
+  /**
+   * Reads each listed row again by key, unless the request only shows a page. The list may still
+   * miss a new row, but has no outdated one.
+   */
+  readonly isRechecked?: boolean;
+};
+
+export type Row = Readonly<Record<string, unknown>>;
+
+export type RowPage = { readonly rows: Row[]; readonly lastKey?: Row | undefined };
+
+export type RunQuery = ReturnType<typeof createQueryRunner>;
+
+const tableKeyNames = [workTable.partitionKey, workTable.sortKey];
+
+/** Returns a query's key attributes, and the partition, range and start key that DynamoDB gets. */
+export function resolveBounds(query: IndexQuery | TableQuery) {
+  const { index, prefix, throughPrefix, cursor } = query;
+  const partition = truncateKey(query.partition, maxKeyBytes.partition);
+  const range = prefix === undefined ? undefined : toKeyRange(prefix, throughPrefix);
+  const { partitionKey, sortKey } =
+    workTable.indexes.find(({ name }) => name === index) ?? workTable;
+  const start = decodeCursor(cursor, { [partitionKey]: partition }, [sortKey, ...tableKeyNames]);
+  // DynamoDB rejects a start key outside the range, so such a cursor restarts the list.
+  const canResume = !range || isInRange(start?.[sortKey] ?? "", range);
+  return { partitionKey, sortKey, partition, range, start: canResume ? start : undefined };
+}
+
+/** Creates the function that sends one page of a query, or answers it from the request cache. */
+export function createQueryRunner(client: TableClient, TableName: string) {
+  const cached = createCachedReader<QueryCommandOutput>(({ Items }) => Items?.length ?? 1);
+  return async (query: IndexQuery | TableQuery, Select?: "COUNT") => {
+    const { index, prefix, newestFirst, limit, projection, hasAttribute } = query;
+    const { nameContains, inForceOn }: Partial<TableQuery> = query.index ? {} : query;
+    const { partitionKey, sortKey, partition, range, start } = resolveBounds(query);
+    // DynamoDB rejects an empty key, and a range that starts after its end. Neither holds anything.
+    if (partition === "" || (range && !isInRange(range.from, range)))
+      return { rows: [], matched: 0, scanned: 0 };
+    // A range equals begins_with on DynamoDB. The embedded database answers begins_with by
+    // scanning the partition and ignoring case, but a range by its index.
+    const bounds = range?.from ? "BETWEEN :s AND :t" : "<= :t";
+    const input = {
+      TableName,
+      IndexName: index,
+      Select,
+      ConsistentRead: index === undefined,
+      KeyConditionExpression: range ? `#p = :p AND #s ${bounds}` : "#p = :p",
+      ExpressionAttributeNames: {
+        "#p": partitionKey,
+        ...(prefix !== undefined && { "#s": sortKey }),
+        ...(nameContains !== undefined && { "#n": "name" }),
+        ...(hasAttribute !== undefined && { "#h": hasAttribute }),
+        ...(inForceOn !== undefined && { "#f": "from", "#u": "until" }),
+        ...Object.fromEntries(
+          (projection ?? []).map((attribute, position) => [`#o${position}`, attribute]),
+        ),
+      },
+      ExpressionAttributeValues: {
+        ":p": partition,
+        ...(range && { ":t": range.to, ...(range.from !== "" && { ":s": range.from }) }),
+        ...(nameContains !== undefined && { ":n": nameContains }),
+        ...(inForceOn !== undefined && { ":d": inForceOn }),
+      },
+      ProjectionExpression: projection?.map((_, position) => `#o${position}`).join(", "),
+      FilterExpression:
+        [
+          ...(nameContains === undefined ? [] : ["contains(#n, :n)"]),
+          ...(hasAttribute === undefined ? [] : ["attribute_exists(#h)"]),
+          ...(inForceOn === undefined
+            ? []
+            : ["#f <= :d AND (attribute_not_exists(#u) OR #u >= :d)"]),
+        ].join(" AND ") || undefined,
+      ScanIndexForward: newestFirst !== true,
+      Limit: limit,
+      ExclusiveStartKey: start,
+    };
+    const output = await callAws(cached(JSON.stringify(input), () => client.query(input)));
+    const { Items = [], LastEvaluatedKey, Count = 0, ScannedCount = 0 } = output;
+    return { rows: Items, lastKey: LastEvaluatedKey, matched: Count, scanned: ScannedCount };
+  };
+}
+
+export async function readAllPages(
+  readPage: (cursor: string | undefined) => Promise<RowPage>,
+): Promise<Row[]> {
+  const rows: Row[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await readPage(cursor);
+    for (const row of page.rows) rows.push(row);
+    cursor = encodeCursor(page.lastKey);
+  } while (cursor !== undefined);
+  return rows;
+}

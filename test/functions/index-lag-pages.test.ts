@@ -1,0 +1,125 @@
+import { describe, expect, it, onTestFinished } from "vitest";
+import { draftDecision } from "../../functions/decisions/draft/draft-decision.ts";
+import { listDecisions } from "../../functions/decisions/draft/list-decisions.ts";
+import { reviewDossier } from "../../functions/nominations/review/serve-review.ts";
+import { httpHandler } from "../../functions/platform/http/http-handler.ts";
+import type { Reply } from "../../functions/platform/reply.ts";
+import { editBloc } from "../../functions/registry/blocs/edit-bloc.ts";
+import { showBlocs } from "../../functions/registry/blocs/show-blocs.ts";
+import { editCluster } from "../../functions/registry/clusters/edit-cluster.ts";
+import { correctPerson } from "../../functions/registry/people/correct-person.ts";
+import { openSeason } from "../../functions/registry/season/open-season.ts";
+import { showRegistry } from "../../functions/registry/show/show-registry.ts";
+import { showHome } from "../../functions/work/home/show-home.ts";
+import { aReviewRequest, aSignedInRequest } from "../support/a-request.ts";
+import { anId } from "../support/a-session.ts";
+import { blocFixture, unitName } from "../support/bloc-fixture.ts";
+import { deskFixture } from "../support/desk-fixture.ts";
+import { signedInAs } from "../support/sample-registry.ts";
+import { fillServedForm } from "../support/served-form.ts";
+import type { StoredFixture } from "../support/stored-fixture.ts";
+import { decisionFixture } from "./decisions/decision-fixture.ts";
+import { anHttpEvent, lambdaContext } from "./platform/an-http-event.ts";
+
+async function open<Deps extends StoredFixture>(starting: Promise<Deps>): Promise<Deps> {
+  const deps = await starting;
+  onTestFinished(deps.close);
+  return deps;
+}
+
+/** Sends a form while the indexes lag, and returns the page that its sender then gets. */
+async function showAfter(
+  deps: StoredFixture,
+  send: () => Promise<Reply>,
+  show: () => Promise<Reply>,
+): Promise<string> {
+  await deps.holdIndexes();
+  const form = httpHandler({ name: "form", remembersWrites: true, run: send });
+  const { statusCode, cookies = [] } = await form(anHttpEvent("POST", "/"), lambdaContext);
+  expect(statusCode).toBe(303);
+  const event = anHttpEvent("GET", "/", { cookies: cookies.map((one) => one.split(";")[0]!) });
+  const page = await httpHandler({ name: "page", run: show })(event, lambdaContext);
+  expect(page.statusCode).toBe(200);
+  return page.body ?? "";
+}
+
+const get = (who: string, query = "") =>
+  aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) });
+const post = (who: string, fields: string | URLSearchParams, params = {}) =>
+  aSignedInRequest(signedInAs(who), { method: "POST", params, form: new URLSearchParams(fields) });
+
+describe("the page after a redirect, while the indexes lag", () => {
+  it("shows the new proposal", async () => {
+    const deps = await open(deskFixture());
+    const fields = "name=Nguyễn Văn Ký&email=moi@vca.example&reason=Đổi hộp thư cơ quan";
+    const page = await showAfter(
+      deps,
+      () => correctPerson(deps, post("admin", fields, { person: "chu-tich" })),
+      () => showRegistry(deps, get("admin")),
+    );
+    expect(page).toContain("<dd>1 đề nghị</dd>");
+  });
+
+  it("shows the drafted decision, and no longer offers to draft it", async () => {
+    const deps = await open(decisionFixture());
+    await deps.nominate();
+    const id = anId("d", 7);
+    const page = await showAfter(
+      deps,
+      () => draftDecision(deps, post("desk", `season=dot-xuat&award=FLAG_VCA&decision=${id}`)),
+      () => listDecisions(deps, get("desk")),
+    );
+    expect(page).toContain(`/decisions/${id}`);
+    expect(page).toContain("Không có hồ sơ nào chờ lập quyết định");
+  });
+
+  it("shows the new season", async () => {
+    const deps = await open(deskFixture());
+    const request = get("desk", "like=nam-2022");
+    const form = fillServedForm(await openSeason(deps, request), { name: "Đợt mới mở" });
+    const page = await showAfter(
+      deps,
+      () => openSeason(deps, { ...request, method: "POST", form }),
+      () => showRegistry(deps, get("desk", "year=2023")),
+    );
+    expect(page).toContain("Đợt mới mở");
+  });
+
+  it("shows the new cluster", async () => {
+    const deps = await open(deskFixture());
+    const fields = "name=Cụm mới lập&leader=lm-kon-tum&members=lm-kon-tum&members=lm-gia-lai";
+    const page = await showAfter(
+      deps,
+      () => editCluster(deps, post("desk", fields, { year: "2023", cluster: "new" })),
+      () => showRegistry(deps, get("desk", "year=2023")),
+    );
+    expect(page).toContain("Cụm mới lập");
+  });
+
+  it("shows the new bloc", async () => {
+    const deps = await open(blocFixture());
+    const added = [13, 14, 15, 16].map(unitName).join("\n");
+    const form = new URLSearchParams({ name: "Khối mới lập", leader: "lm-kon-tum", added });
+    const params = { year: "2022", bloc: "new" };
+    const page = await showAfter(
+      deps,
+      () => editBloc(deps, deps.request("lan", "/blocs/2022/new", form, params)),
+      () => showBlocs(deps, deps.request("lan", "/blocs")),
+    );
+    expect(page).toContain("Khối mới lập");
+  });
+
+  it("no longer lists the review that was just answered", async () => {
+    const deps = await open(deskFixture());
+    await deps.nominate(1);
+    const task = "1 việc chờ ông/bà";
+    expect(String((await showHome(deps, get("lan"))).body)).toContain(task);
+    const request = aReviewRequest(deps.tokens("lan").at(-1) ?? "", { answer: "approve" });
+    const page = await showAfter(
+      deps,
+      () => reviewDossier(deps, request),
+      () => showHome(deps, get("lan")),
+    );
+    expect(page).not.toContain(task);
+  });
+});
