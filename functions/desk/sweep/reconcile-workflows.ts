@@ -12,14 +12,15 @@ import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-day
 import type { Deps } from "../../ports/deps.ts";
 import { recordWithdrawals, type WithdrawalDeps } from "../../votes/results/record-withdrawals.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
+import { followTieBreakerSeat } from "../../votes/tie/tie-breaker.ts";
 
-type SessionDeps = WithdrawalDeps & Pick<Deps, "executions">;
+type SessionDeps = WithdrawalDeps & Pick<Deps, "executions" | "links" | "publicUrl">;
 
 /**
  * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and
  * resumes those that missed a cancellation or the chair's decision. A complete vote needs nothing,
- * since its workflow counts at closing time. Also marks the nominees that have left a vote. Returns
- * the number of sessions recovered.
+ * since its workflow counts at closing time. Also marks the nominees that have left a vote, and
+ * follows a tie-breaker's seat. Returns the number of sessions recovered.
  */
 export async function reconcileSessions(
   deps: SessionDeps,
@@ -37,7 +38,7 @@ const reconcileSession = async (deps: SessionDeps, id: Id): Promise<boolean> => 
   const stored = await sessions.find(id);
   // The session may have finished since it was listed.
   if (!stored || stored.done) return false;
-  const session = await recordWithdrawals(deps, stored);
+  const session = await followTieBreakerSeat(deps, await recordWithdrawals(deps, stored));
   if (session.state === "cancelled" && session.taskToken === undefined) return false;
   const seconds = secondsBetween(clock.now(), session.closesAt);
   switch (await executions.getStatus("session", session)) {

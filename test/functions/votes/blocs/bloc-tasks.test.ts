@@ -1,12 +1,16 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { reconcileSessions } from "../../../../functions/desk/sweep/reconcile-workflows.ts";
 import { watchOperation } from "../../../../functions/desk/sweep/watch-operation.ts";
 import { buildNoReviewerAlerts } from "../../../../functions/nominations/dossier/recipients.ts";
 import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
+import { askChair } from "../../../../functions/votes/tie/ask-chair.ts";
+import { decideTie } from "../../../../functions/votes/tie/decide-tie.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { stageRecordFor } from "../../../support/a-nomination.ts";
 import { aNominationAtDispatch } from "../../../support/a-provincial-season.ts";
+import { linkRequestBuilder } from "../../../support/a-request.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "../../../support/bloc-fixture.ts";
 
 let deps: BlocFixture;
@@ -67,4 +71,38 @@ it("does not offer the desk to reassign a submission that only the province can 
   const [mail] = await buildNoReviewerAlerts(deps, nomination, stage, "1");
   expect(mail?.text).toContain(routes.nomination(nomination.id));
   expect(mail?.text).not.toContain(routes.deskNominationReassign(nomination.id));
+});
+
+it.each([
+  ["a successor", "binh", "lm-kon-tum"],
+  ["the same reviewer after a merger", "lan", "lm-gia-lai"],
+])("asks %s about a tie once the asked seat has ended", async (_who, personId, organisationId) => {
+  const nominees = range(1, 3);
+  for (const unit of nominees) await deps.nominate(unit);
+  await deps.openVote("can-bo-1", nominees);
+  for (const unit of range(1, 6)) await deps.cast(unit, nominees, () => true);
+  await deps.count();
+  await askChair(deps, { sessionId: deps.sessionId, taskToken: "tie" });
+  await reconcileSessions(deps);
+  expect(deps.mailedTokens("chair")).toHaveLength(1);
+
+  const seat = deps.viewer("lan").seats.find(({ role }) => role === "reviewer")!;
+  const roles = [
+    { ...seat, until: "2022-10-15" },
+    { ...seat, personId, organisationId, from: "2019-01-01" },
+  ];
+  const others = await deps.registry.listSeatsByOrganisation("lm-gia-lai");
+  const ended = others.map((one) => ({ ...one, until: "2022-10-15" }));
+  await deps.importRegistryFile(RegistryFile.parse({ roles: [...roles, ...ended] }));
+  const clusters = [aBloc(1, range(1, 6), { allianceId: organisationId })];
+  await deps.registry.saveEdit(
+    { clusters },
+    { kind: "corrected", actor: { kind: "system" }, facts: {} },
+  );
+  for (let sweeps = 0; sweeps < 2; sweeps += 1) await reconcileSessions(deps);
+  const [, token = "", ...more] = deps.mailedTokens("chair");
+  expect([deps.mails.at(-1)?.to.personId, more]).toEqual([personId, []]);
+  expect((await decideTie(deps, linkRequestBuilder("chair")(token))).status).toBe(200);
+  const viewer = { ...deps.viewer(personId), seats: roles.slice(1) };
+  expect((await loadTasks(deps, viewer)).rows.map(({ kind }) => kind)).toContain("chair");
 });

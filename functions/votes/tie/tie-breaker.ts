@@ -1,0 +1,133 @@
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { SeatHolder } from "../../ports/registry/registry.ts";
+import { findFinalTie } from "../results/results.rules.ts";
+import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { loadOverseerSeat } from "../session/find-session.ts";
+import { toMailId } from "../session/session.mails.ts";
+import { buildTieBreakRequestMail } from "./chair.mails.ts";
+import { tieBreakDue } from "./chair.rules.ts";
+import { selectCurrentLinks } from "../../work/records/current-links.rules.ts";
+import { isResultPending } from "../results/withdrawal.rules.ts";
+
+export const buildChairMailWithLink = (
+  { publicUrl }: Pick<Deps, "publicUrl">,
+  session: Session,
+  { person, role }: SeatHolder,
+  { asked, due }: { readonly asked: number; readonly due: string },
+): Mail => ({
+  ...buildTieBreakRequestMail(
+    session,
+    person,
+    { asked, due },
+    `${publicUrl}${routes.chairLink(linkTokenPlaceholder)}`,
+  ),
+  link: {
+    purpose: "chair",
+    subjectId: session.id,
+    occasion: session.round,
+    personId: person.id,
+    role: role.role,
+    organisationId: role.organisationId,
+    email: person.email,
+    expires: addSeconds(due, sessionRules.linkDaysAfterClosing * 86_400),
+  },
+});
+
+/**
+ * Finds who breaks a session's tie: the current holder of the chair's seat. If a cluster's leader
+ * is silent or recused from a tied nominee, it falls to the deputy leader, then to the council's
+ * chair. That is usual in small clusters, where ties come from recusals. After a silent chair, the
+ * policy's last resort is asked too. A bloc's tie is only ever its reviewers'.
+ * Returns undefined if none is left.
+ */
+export async function findTieBreaker(
+  deps: Pick<Deps, "clock" | "registry">,
+  session: Session,
+): Promise<SeatHolder | undefined> {
+  const today = toLocalDate(deps.clock.now());
+  for (const seat of await loadTieBreakerSeats(deps, session)) {
+    for (const holder of await deps.registry.listSeatHolders(seat, today)) {
+      if (session.chairWait?.silentIds?.includes(holder.person.id)) continue;
+      if (await mayBreakTie(deps, session, holder)) return holder;
+    }
+  }
+  return undefined;
+}
+
+const loadTieBreakerSeats = async (
+  { registry }: Pick<Deps, "registry">,
+  session: Session,
+): Promise<readonly Seat[]> => {
+  if (session.allianceId !== undefined) return [await loadOverseerSeat({ registry }, session)];
+  const lastResort = session.chairWait?.silentIds ? [chairPolicy.lastResort] : [];
+  const nationalSeats = (["council-chair", ...lastResort] as const).map((role): Seat => ({
+    role,
+    organisationId: nationalAllianceId,
+  }));
+  if (session.clusterId === undefined) return nationalSeats;
+  const season = await registry.findSeason(session.seasonId);
+  const cluster = season && (await registry.findCluster(session.clusterId, season.year));
+  const clusterSeats = [cluster?.leader, cluster?.deputy].flatMap((organisationId) =>
+    organisationId === undefined ? [] : [{ role: "cluster-voter", organisationId } as const],
+  );
+  return [...clusterSeats, ...nationalSeats];
+};
+
+const mayBreakTie = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
+  session: Session,
+  { person }: SeatHolder,
+): Promise<boolean> => {
+  const tied = findFinalTie(session)?.tied ?? [];
+  const seats = await registry.listSeatsByPerson(person.id, toLocalDate(clock.now()));
+  const organisations = await registry.findOrganisations([
+    ...new Set(seats.map(({ organisationId }) => organisationId)),
+  ]);
+  const recused = findRecusals(
+    { personId: person.id, name: person.name },
+    organisations,
+    session.candidates,
+    session,
+  );
+  return tied.every(({ nominationId }) => !recused.includes(nominationId));
+};
+
+/**
+ * A link dies with its seat, so after a hand-over or a merger the tie is put to whoever decides now.
+ * Another person gets a deadline of their own. Idempotent. Returns the session as saved.
+ */
+export async function followTieBreakerSeat(
+  deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,
+  session: Session,
+): Promise<Session> {
+  const { chairWait: wait } = session;
+  if (session.state !== "tied" || !isResultPending(session) || wait?.chairId === undefined)
+    return session;
+  const now = deps.clock.now();
+  const [links, seats] = await Promise.all([
+    deps.links.listUnrevoked(session.id, "chair"),
+    deps.registry.listSeatsByPerson(wait.chairId, toLocalDate(now)),
+  ]);
+  const own = links.filter(({ personId }) => personId === wait.chairId);
+  // Without a link, the request is still on its way.
+  if (own.length === 0 || selectCurrentLinks(own, seats).length > 0) return session;
+  const chair = await findTieBreaker(deps, session);
+  if (!chair) return session;
+  if (chair.person.id === wait.chairId) {
+    const mail = buildChairMailWithLink(deps, session, chair, wait);
+    const id = toMailId(`chair-moved-${session.id}-${chair.role.organisationId}-${wait.chairId}`);
+    await deps.mailer.send({ ...mail, id });
+    return session;
+  }
+  const chairWait = { ...wait, asked: 1, due: tieBreakDue(now), chairId: chair.person.id };
+  await deps.mailer.send(buildChairMailWithLink(deps, session, chair, chairWait));
+  return deps.sessions.save({ ...session, chairWait });
+}
