@@ -5,7 +5,7 @@ import { dayBefore, toLocalDate, isInForce } from "../../../schemas/values/dates
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { buildNoReviewerAlerts } from "../../nominations/dossier/recipients.ts";
-import type { Deps } from "../../ports/deps.ts";
+import { type ResendDeps, resendLinksOfSeat } from "../../registry/people/resend-moved-links.ts";
 import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
 import { seatMergedEmail } from "./merged.mails.ts";
 import {
@@ -16,10 +16,7 @@ import {
   seatAfterMergers,
 } from "../../registry/merge/mergers.rules.ts";
 
-export type MergerDeps = Pick<
-  Deps,
-  "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions"
->;
+export type MergerDeps = ResendDeps;
 
 const nominationsPerStep = 50;
 
@@ -115,11 +112,12 @@ const isVotingSeat = (
   );
 
 const moveSeat = async (
-  { registry, mailer, clock }: MergerDeps,
+  deps: MergerDeps,
   moved: MovedSeat,
   successor: Organisation,
   merged: readonly Organisation[],
 ): Promise<void> => {
+  const { registry, mailer, clock } = deps;
   const { from, to } = moved;
   const [holder, next] = [
     await registry.findPerson(from.personId),
@@ -127,6 +125,8 @@ const moveSeat = async (
   ];
   const predecessor = merged.find(({ id }) => id === from.organisationId);
   if (!holder || !next || !predecessor) return;
+  // First, because an interrupted sweep comes back only to a seat that has not moved.
+  if (holder.id === next.id) await resendLinksOfSeat(deps, holder, from, successor.id);
   const mail = seatMergedEmail({ ...moved, holder, next, before: predecessor, heir: successor });
   const facts = {
     role: from.role,

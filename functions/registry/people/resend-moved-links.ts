@@ -1,4 +1,5 @@
-import type { Person } from "../../../schemas/registry/registry.ts";
+import type { Link } from "../../../schemas/auth/link.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { resentLinkMail } from "../../auth/resent-link.mails.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -9,12 +10,14 @@ import { rowTitle } from "../../work/row-text.rules.ts";
 import { groupTasks, listRequests } from "../../work/task.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 
+export type ResendDeps = WorkDeps & Pick<Deps, "hasher" | "links" | "mailer" | "publicUrl">;
+
 /**
  * Emails a person new links for the open tasks whose links went to their former address. A member's
  * own ballot is left to `inviteAtNewAddress`. `occasion` is the idempotency key.
  */
 export async function resendMovedLinks(
-  deps: WorkDeps & Pick<Deps, "hasher" | "links" | "mailer" | "publicUrl">,
+  deps: ResendDeps,
   person: Person,
   formerEmail: string,
   occasion: string,
@@ -28,7 +31,35 @@ export async function resendMovedLinks(
     ({ personId, purpose, deputyFor }) =>
       personId === person.id && (purpose !== "ballot" || deputyFor !== undefined),
   );
-  await mapInBatches(moved, async ({ subjectId, purpose, hash }) => {
+  await resendLinks(deps, person, moved, occasion);
+}
+
+/** Reviews, ballots, ties and pledges have their own ways to a seat's holder. */
+const requestPurposes: readonly Link["purpose"][] = ["facts", "question", "scores"];
+
+/** Emails a person whose seat moves to a successor new links for that seat's open requests. Idempotent. */
+export async function resendLinksOfSeat(
+  deps: ResendDeps,
+  person: Person,
+  seat: PersonRole,
+  organisationId: string,
+): Promise<void> {
+  const sent = await deps.taskSources.listLinksSentTo(person.email, deps.clock.now());
+  const open = selectCurrentLinks(sent, [seat]).filter(({ purpose }) =>
+    requestPurposes.includes(purpose),
+  );
+  await resendLinks(deps, person, open, organisationId, { organisationId });
+}
+
+async function resendLinks(
+  deps: ResendDeps,
+  person: Person,
+  links: readonly Link[],
+  occasion: string,
+  changes: Partial<Pick<Link, "organisationId">> = {},
+): Promise<void> {
+  const now = deps.clock.now();
+  await mapInBatches(links, async ({ subjectId, purpose, hash }) => {
     // Only a link whose signature holds is copied.
     const signed = await deps.links.listUnrevoked(subjectId, purpose);
     const link = signed.find((candidate) => candidate.hash === hash);
@@ -43,7 +74,7 @@ export async function resendMovedLinks(
     const title = rowTitle(row, "vi");
     const facts = { id, publicUrl: deps.publicUrl, name: person.name, title };
     await deps.mailer.send({
-      ...resentLinkMail({ ...facts, due: row.deadline?.due }, link),
+      ...resentLinkMail({ ...facts, due: row.deadline?.due }, { ...link, ...changes }),
       subject: `Đường dẫn mới – ${title}`.slice(0, 200),
     });
   });

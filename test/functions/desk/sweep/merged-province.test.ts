@@ -3,11 +3,13 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { applyAllianceMergers } from "../../../../functions/desk/sweep/apply-mergers.ts";
 import { createSweepSteps } from "../../../../functions/desk/sweep/sweep-steps.ts";
 import { loadOwnPeopleList } from "../../../../functions/nominations/people-list/find-people-list.ts";
+import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "../../../support/a-provincial-season.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { sampleCriteria } from "../../nominations/scores/scale-fixture.ts";
 import {
   type SubmissionFixture,
   submissionFixture,
@@ -134,4 +136,25 @@ it("gives an alliance's list of people to the successor's officer", async () => 
     "lm-moi-hon",
   );
   await expect(loadOwnPeopleList(withList, officerOf("lm-gia-lai"), list.id)).rejects.toThrow();
+});
+
+it("sends a cross-checker whose alliance has merged a link that works", async () => {
+  const due = "2022-10-20T10:00:00.000Z";
+  const lines = [{ criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } }];
+  const scoreSheet = { at: deps.clock.now(), lines, check: { allianceId: "lm-kon-tum", due } };
+  const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), scoreSheet });
+  await deps.tokenOf({
+    purpose: "scores",
+    subjectId: id,
+    occasion: dossierVersion,
+    role: "reviewer",
+    organisationId: "lm-kon-tum",
+    personId: "lan",
+    email: (await viewer()).person.email,
+    expires: due,
+  });
+  await mergeTwice();
+  expect(await listTasks("scores")).toEqual([id]);
+  const token = deps.mailedTokens("scores", "lan").at(-1) ?? "";
+  expect((await resolveLink(deps, token, "scores")).outcome).toBe("live");
 });
