@@ -14,6 +14,8 @@ import {
 } from "./nomination.mails.ts";
 import { listSubmittedMail } from "../people-list/people-list.mails.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
+import { canReadNomination } from "../../platform/pure/permissions.ts";
+import { loadPeopleWho } from "../../work/load-people-who.ts";
 
 /*
  * The functions in this file only build emails. A workflow step, which is retried until it
@@ -51,14 +53,16 @@ export async function buildMailsForOfficers(
   return [...officers, ...writer.filter(({ to }) => !ids.includes(to.personId))];
 }
 
-/** Builds an email for the person who wrote a dossier on its cooperative's behalf, if any. */
+/** Builds an email for the person who wrote a dossier on its cooperative's behalf, if they can still read it. */
 export async function buildMailsForWriter(
-  { registry, publicUrl }: RecipientDeps,
+  { clock, registry, publicUrl }: RecipientDeps,
   nomination: Nomination,
   buildMail: BuildMail,
 ): Promise<Mail[]> {
   const { writing, seasonId } = nomination;
-  const to = writing && (await registry.findPerson(writing.personId));
+  const [to] = await loadPeopleWho({ clock, registry }, writing ? [writing.personId] : [], (one) =>
+    canReadNomination(one, nomination),
+  );
   if (!to) return [];
   const season = await registry.findSeason(seasonId);
   return [buildMail({ nomination, to, publicUrl, season: { name: season?.name ?? seasonId } })];

@@ -12,6 +12,7 @@ import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import {
   findConfirmerSeat,
+  findEntrySeat,
   findOverseerSeat,
   listEntryActions,
   summariseEntry,
@@ -25,6 +26,7 @@ import { findRecordedDuplicate, loadEntry } from "./load-entries.ts";
 import { markVoidedGrant } from "./void-grant.ts";
 import { loadAsked } from "../../work/load-asked.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
+import { loadPeopleWho } from "../../work/load-people-who.ts";
 
 const dependencies = [
   providers.clock,
@@ -109,7 +111,7 @@ export function answerEntry(
     const next = { ...entry, state, [recordedAs]: act };
     const recipients = await (action === "send"
       ? listConfirmers(deps, scope, next)
-      : listAuthors(deps, next));
+      : listAuthors(deps, scope, next));
     const mails = recipients
       .filter(({ id }) => id !== viewer.person.id)
       .map((to) => earlierAwardMail(next, scope.unit, to, deps.publicUrl));
@@ -152,11 +154,17 @@ async function listConfirmers(
   return work ? (await loadAsked(deps, work)).responsible.map(({ person }) => person) : [];
 }
 
-/** Loads the people who entered and sent an entry, with their current addresses. */
+/** Loads the people who entered and sent an entry, if they can still see it. */
 const listAuthors = (
-  { registry }: AnswerDeps,
+  deps: AnswerDeps,
+  scope: UnitScope,
   { entered, sent = entered }: EarlierAward,
-): Promise<Person[]> => registry.findPeople([...new Set([entered.by.id, sent.by.id])]);
+): Promise<Person[]> =>
+  loadPeopleWho(
+    deps,
+    [entered.by.id, sent.by.id],
+    (one) => findEntrySeat(one, scope) !== undefined,
+  );
 
 export const handler = page({
   name: "answer-entry",

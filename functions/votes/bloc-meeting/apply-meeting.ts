@@ -17,6 +17,8 @@ import { buildMeetingResultMail, buildMeetingReturnedMail } from "./bloc-meeting
 import { describeEntry } from "./bloc-meeting.rules.ts";
 import type { BlocInSeason } from "./meeting-context.ts";
 import { findSecondPersons } from "../session/second-persons.ts";
+import { loadPeopleWho } from "../../work/load-people-who.ts";
+import { findOrganiserSeat } from "../session/session-body.rules.ts";
 
 type ApplyDeps = Pick<
   Deps,
@@ -48,8 +50,13 @@ export async function applyMeeting(
       : moveNomination(deps, meeting, { bloc, holder, authors }, entry),
   );
   const facts = { meeting, bloc, publicUrl: deps.publicUrl };
+  const organisers = await loadPeopleWho(
+    deps,
+    authorIds,
+    (one) => findOrganiserSeat(one, bloc) !== undefined,
+  );
   if (state === "draft" && returned) {
-    const others = authors.filter(({ id }) => id !== returned.personId);
+    const others = organisers.filter(({ id }) => id !== returned.personId);
     await deps.mailer.send(...others.map((to) => buildMeetingReturnedMail(facts, returned, to)));
   }
   if (state !== "confirming") return;
@@ -61,7 +68,7 @@ export async function applyMeeting(
       ),
     ),
   );
-  const people = new Map([...authors, ...officers.flat()].map((person) => [person.id, person]));
+  const people = new Map([...organisers, ...officers.flat()].map((person) => [person.id, person]));
   await mapInBatches(
     [...people.values()],
     (to) => deps.mailer.send(buildMeetingResultMail(facts, to)),

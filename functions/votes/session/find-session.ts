@@ -15,6 +15,7 @@ import {
   getOpinionReaderRole,
   type OpinionReaderRole,
 } from "./session-body.rules.ts";
+import { loadPeopleWho } from "../../work/load-people-who.ts";
 
 /** A session with the data needed for access checks: its season and that year's clusters. */
 type SessionWithSeason = {
@@ -99,14 +100,11 @@ export async function loadActingOpener(
   deps: Pick<Deps, "clock" | "registry">,
   session: Session,
 ): Promise<Person | undefined> {
-  const [person, seats, cluster] = await Promise.all([
-    deps.registry.findPerson(session.openedBy),
-    deps.registry.listSeatsByPerson(session.openedBy, toLocalDate(deps.clock.now())),
-    loadSessionCluster(deps, session),
-  ]);
-  const mayManage =
-    person && mayManageSession({ person, seats }, session, cluster ? [cluster] : []);
-  return mayManage ? person : undefined;
+  const cluster = await loadSessionCluster(deps, session);
+  const [opener] = await loadPeopleWho(deps, [session.openedBy], (one) =>
+    mayManageSession(one, session, cluster ? [cluster] : []),
+  );
+  return opener;
 }
 
 /** Loads the seat that oversees a session. After a merger, a bloc's is the successor's reviewer. */

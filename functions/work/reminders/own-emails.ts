@@ -11,6 +11,8 @@ import { appointSignerMail, joinPassedOnMail } from "./pass-on.mails.ts";
 import { buildPassOnNotices, compactDay } from "./pass-on.ts";
 import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
 import { remindVoters } from "./voter-emails.ts";
+import { findEntrySeat } from "../../registry/earlier-awards/earlier-award.rules.ts";
+import { loadPeopleWho } from "../load-people-who.ts";
 
 type BuildEmails<Type extends WorkRecordType> = (
   deps: ReminderDeps,
@@ -72,7 +74,7 @@ function remindOfJoinRequest(
 
 async function remindOfEarlierAward(
   { clock, publicUrl, registry }: ReminderDeps,
-  { entry }: WorkRecords["earlierAward"],
+  { entry, ...scope }: WorkRecords["earlierAward"],
   { work, number, isPassedOn, responsible, successors }: ReminderRound,
 ): Promise<Mail[]> {
   const facts = { entry, due: dueOf(work), now: clock.now(), publicUrl };
@@ -81,7 +83,11 @@ async function remindOfEarlierAward(
       earlierAwardReminderMail(facts, person, "reminder", number),
     );
   if (successors.length === 0) return [];
-  const author = await registry.findPerson((entry.sent ?? entry.entered).by.id);
+  const [author] = await loadPeopleWho(
+    { clock, registry },
+    [(entry.sent ?? entry.entered).by.id],
+    (one) => findEntrySeat(one, scope) !== undefined,
+  );
   return [
     ...successors.map(({ person }) => earlierAwardReminderMail(facts, person, "take-over")),
     ...(author ? [earlierAwardReminderMail(facts, author, "passed-on")] : []),

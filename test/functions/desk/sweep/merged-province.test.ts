@@ -140,7 +140,9 @@ it("gives an alliance's list of people to the successor's officer", async () => 
 
 it("sends a cross-checker whose alliance has merged a link that works", async () => {
   const due = "2022-10-20T10:00:00.000Z";
-  const lines = [{ criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } }];
+  const lines = [
+    { criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } },
+  ];
   const scoreSheet = { at: deps.clock.now(), lines, check: { allianceId: "lm-kon-tum", due } };
   const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), scoreSheet });
   await deps.tokenOf({

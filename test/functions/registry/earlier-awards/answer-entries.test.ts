@@ -1,11 +1,13 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { followAnswers } from "../../../../functions/adapters/dynamodb/migrations/follow-answers.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { buildMailsForWriter } from "../../../../functions/nominations/dossier/recipients.ts";
 import { answerEntry } from "../../../../functions/registry/earlier-awards/answer-entry.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { aProvincialSeason } from "../../../support/a-provincial-season.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { aNominationAtDispatch, aProvincialSeason } from "../../../support/a-provincial-season.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
@@ -128,4 +130,19 @@ it("follows the refusals of data format 5", async () => {
     await followAnswers({ clock: deps.clock, table, scanner: scanFromStart() });
   expect(await listAsked()).toEqual([expect.toBeOneOf(others)]);
   expect((await deps.nominations.find(nomination.id))?.voidedGrantId).toBe(entryId);
+});
+
+it("emails an author only while they can open the record", async () => {
+  const [first = "", second = ""] = await commendThree();
+  const written = aNominationAtDispatch({ writing: { personId: "lan" } as never });
+  const countMails = async () => [
+    deps.mails.filter(({ kind }) => kind === "earlier-award-answered").length,
+    (await buildMailsForWriter(deps, written, () => deps.mails[0]!)).length,
+  ];
+  await refuse(first);
+  expect(await countMails()).toEqual([1, 1]);
+  const roles = signedInAs("lan").seats.map((seat) => ({ ...seat, until: "2022-10-09" }));
+  await deps.importRegistryFile(RegistryFile.parse({ roles }));
+  await refuse(second);
+  expect(await countMails()).toEqual([1, 0]);
 });

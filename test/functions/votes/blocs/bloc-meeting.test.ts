@@ -63,7 +63,9 @@ const act = async (who: string, action: string, fields: Record<string, string> =
   });
 
 const uploadMinutes = async () =>
-  (await loadUploadDestination(deps, { nominationId: id, slot: "minutes" }))?.addFile(anAcceptedFile(id, "minutes"));
+  (await loadUploadDestination(deps, { nominationId: id, slot: "minutes" }))?.addFile(
+    anAcceptedFile(id, "minutes"),
+  );
 
 const blocTasks = async (who: string) =>
   (await loadTasks(deps, deps.viewer(who))).rows
