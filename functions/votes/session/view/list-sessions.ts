@@ -48,10 +48,7 @@ export async function listSessions(
     }),
   );
   const ownLinks = selectCurrentLinks(links, viewer.seats).filter(
-    ({ purpose, deputyFor, role, organisationId }) =>
-      purpose === "ballot" &&
-      deputyFor === undefined &&
-      findViewerSeat(viewer, [role], organisationId) !== undefined,
+    ({ purpose, deputyFor }) => purpose === "ballot" && deputyFor === undefined,
   );
   const ownVotes = items
     .flatMap(({ sessions }) => sessions)
