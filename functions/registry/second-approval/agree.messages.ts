@@ -206,7 +206,7 @@ export const approvalMessages = defineMessages({
     duringVote: {
       title: "Người này là thành viên của một phiên bỏ phiếu",
       detail: (session: string, closes: string) =>
-        `Phiên “${session}” đóng lúc ${closes}. Thay đổi này có thể chuyển lá phiếu sang tay người khác. Xin hỏi lại chính người này trước khi đồng ý.`,
+        `Phiên “${session}” đóng lúc ${closes}. Thay đổi này có thể chuyển lá phiếu sang tay người khác.`,
     },
     proposersMailbox: {
       title: "Địa chỉ này là hộp thư của người đề nghị",
@@ -413,7 +413,7 @@ export const approvalMessages = defineMessages({
     duringVote: {
       title: "This person is a member of a voting session",
       detail: (session, closes) =>
-        `The session “${session}” closes at ${closes}. This change can put their ballot into other hands. Ask the person before you agree.`,
+        `The session “${session}” closes at ${closes}. This change can put their ballot into other hands.`,
     },
     proposersMailbox: {
       title: "This address is the proposer’s own mailbox",
