@@ -10,7 +10,7 @@ import type { PeopleColumn, PersonProblem } from "./check-people.rules.ts";
 /** Maximum number of people on one list. Larger groups are uploaded as several lists. */
 export const maxPeoplePerList = 1_000;
 
-/** The most people of one name that a list may bring a unit's nominees for one award to. */
+/** Per unit, season and award. Each row of a list is compared with all of its name. */
 export const maxNamesakes = 30;
 
 const { fields, nameOfIndividual } = dossierMessages.vi;

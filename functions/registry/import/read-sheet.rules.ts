@@ -71,9 +71,10 @@ export type SheetRow = Readonly<Record<SheetColumn, string>> & {
 export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): SheetRow[] =>
   rows.map(({ text, cell, at }) => {
     const read = (column: SheetColumn): string => toLine(text(column));
-    // People list several officers on separate lines of one cell.
+    // People list several officers on separate lines of one cell. The lookbehind keeps a long run of
+    // spaces from being scanned again at each of them.
     const readList = (column: SheetColumn): string =>
-      toLine(text(column).replaceAll(/;? *[\r\n]+/gu, "; "));
+      toLine(text(column).replaceAll(/;?(?<! ) *[\r\n]+/gu, "; "));
     return {
       id: read("id"),
       kind: read("kind"),

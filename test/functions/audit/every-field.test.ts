@@ -70,7 +70,7 @@ const differences = async (): Promise<string[]> => {
   const checks = [
     ...read.checks,
     checkAuditChains(read.records, deps.hasher),
-    checkRecordDigests(read.records, deps.hasher),
+    checkRecordDigests(read.records, [], deps.hasher),
     ...(await verifyCheckpoints(deps, {
       records: read.records,
       sessions: session.outcome === "read" ? [session.found!] : [],

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { validateSheet } from "../../../../functions/registry/import/check-sheet.rules.ts";
 import {
+  readSheetRows,
   sheetColumns,
   type SheetRow,
 } from "../../../../functions/registry/import/read-sheet.rules.ts";
@@ -78,4 +79,11 @@ it("derives no id for a bloc beyond the limit", () => {
   );
   expect(new Set(wrong.map(({ problem }) => problem))).toEqual(new Set(["bloc-many"]));
   expect(hashed).toHaveLength(90);
+});
+
+it("reads a cell of officers that is padded with a million spaces", () => {
+  const officers = `Lê An;  \nY Hoa \r\nY Lan${" ".repeat(1_000_000)}.`;
+  const text = (column: string) => (column === "officers" ? officers : "");
+  const [row] = readSheetRows([{ number: 2, text, cell: () => undefined, at: String }]);
+  expect(row?.officers).toBe("Lê An; Y Hoa; Y Lan .");
 });
