@@ -30,8 +30,8 @@ export type TableClient = ReturnType<typeof createTableClient>;
  * the request cache stale or fail on a passing conflict.
  * The endpoint comes from the environment.
  */
-export function createTableClient() {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions()), {
+export function createTableClient(timeoutMs?: number) {
+  const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions(timeoutMs)), {
     marshallOptions: { removeUndefinedValues: true },
   });
   return {

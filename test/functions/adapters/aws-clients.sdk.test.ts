@@ -1,6 +1,4 @@
-import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { PutObjectCommand } from "@aws-sdk/client-s3";
-import { DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
 import { once } from "node:events";
 import { globSync, readFileSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
@@ -12,11 +10,11 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import timers from "node:timers/promises";
 import { callAws } from "../../../functions/adapters/aws-errors.ts";
 import { createBatchReader } from "../../../functions/adapters/dynamodb/batch-reader.ts";
+import { createTableClient } from "../../../functions/adapters/dynamodb/table-client.ts";
 import { createS3Client } from "../../../functions/adapters/s3/s3-client.ts";
 import { s3DecisionArchive } from "../../../functions/adapters/s3/s3-decision-archive.ts";
 import { kmsSigner } from "../../../functions/adapters/signature/kms-signer.ts";
 import { Unavailable } from "../../../functions/platform/pure/errors.ts";
-import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 
 /** Points the SDK at a loopback service, and returns the bodies of the requests that it gets. */
 const serve = async (respond: (response: ServerResponse, body: string, count: number) => void) => {
@@ -95,8 +93,7 @@ it.each(["DependencyTimeoutException", "KeyUnavailableException", "KMSInternalEx
 
 describe("a table read", () => {
   const readAll = (count: number, timeoutMs?: number) => {
-    const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions(timeoutMs)));
-    const read = createBatchReader(client, "work");
+    const read = createBatchReader(createTableClient(timeoutMs), "work");
     return Promise.all(Array.from({ length: count }, (_, n) => read({ PK: `${n}`, SK: "row" })));
   };
   const processOnly = (count: number) => (response: ServerResponse, body: string) => {
