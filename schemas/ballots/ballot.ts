@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { Id, PositiveInt } from "../primitives.ts";
-import { BallotAnswer } from "../votes/session.ts";
+import { BallotAnswer } from "../votes/ballot-answer.ts";
 
 /** A ballot's secret receipt code, known only to the voter. It reveals how the ballot voted. */
 export const Receipt = z.string().regex(/^[0-9A-Z]{16}$/);

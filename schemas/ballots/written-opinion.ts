@@ -3,7 +3,7 @@ import { SignedBallot } from "./ballot-box.ts";
 import { PinnedScan } from "./opinion.ts";
 import { Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { Receipt } from "./ballot.ts";
-import { BallotAnswer } from "../votes/session.ts";
+import { BallotAnswer } from "../votes/ballot-answer.ts";
 
 /**
  * The votes that one person transcribed from a written opinion, with the receipt once they have

@@ -1,6 +1,5 @@
 import * as z from "zod";
 import { Mandate, WrittenOpinionOutcome, Succession, VoterMarker } from "../ballots/ballot-box.ts";
-import { sessionRules } from "../catalogue/votes/session-rules.ts";
 import { Meeting, MeetingCorrection } from "./meeting.ts";
 import { Merit } from "../nominations/merit.ts";
 import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
@@ -9,7 +8,6 @@ import {
   Id,
   Instant,
   LocalDate,
-  StoredProse,
   Slug,
   NonNegativeInt,
   PositiveInt,
@@ -33,6 +31,7 @@ import {
 } from "./session-actions.ts";
 import { RoundKey } from "../ballots/round-key.ts";
 import { ClusterVotes } from "../nominations/nomination.ts";
+import { VoteChoice } from "./ballot-answer.ts";
 
 /** One member of a session's electorate. `findRecusals` lists whom they may not vote on. */
 export const Voter = z.object({
@@ -97,23 +96,6 @@ export const Candidate = z.object({
 export type Candidate = z.infer<typeof Candidate>;
 /** A candidate's past awards, as stored on a session's list. */
 export type EarlierAwards = NonNullable<Candidate["awards"]>;
-
-/** A voter's options for one nominee. */
-export const VoteChoice = z.enum(["agree", "disagree", "return", "abstain"]);
-export type VoteChoice = z.infer<typeof VoteChoice>;
-
-/** A voter's choice for one nominee. A return needs a reason. */
-export const BallotAnswer = z.discriminatedUnion("choice", [
-  z.object({ nominationId: Id, choice: z.literal("agree") }),
-  z.object({ nominationId: Id, choice: z.literal("disagree") }),
-  z.object({ nominationId: Id, choice: z.literal("abstain") }),
-  z.object({
-    nominationId: Id,
-    choice: z.literal("return"),
-    reason: StoredProse.pipe(z.string().min(1).max(sessionRules.maxReasonLength)),
-  }),
-]);
-export type BallotAnswer = z.infer<typeof BallotAnswer>;
 
 /** The tally for one nominee. `entries` are shuffled, with codes derived from the receipts. */
 export const CandidateResult = z.object({

@@ -1,5 +1,5 @@
 import type { Deps } from "../../functions/ports/deps.ts";
-import type { BallotAnswer } from "../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../schemas/votes/ballot-answer.ts";
 import { aCandidate, anId, aSession } from "../support/a-session.ts";
 
 type VotingDeps = Pick<

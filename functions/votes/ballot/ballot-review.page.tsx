@@ -1,4 +1,5 @@
-import type { BallotAnswer, SessionSummary } from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";

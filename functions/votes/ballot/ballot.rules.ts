@@ -1,12 +1,7 @@
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import {
-  type BallotAnswer,
-  type Candidate,
-  VoteChoice,
-  type Session,
-  type Voter,
-} from "../../../schemas/votes/session.ts";
+import { type BallotAnswer, VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
+import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
 import {
   roundCandidates,
   hasLimitedPlaces,

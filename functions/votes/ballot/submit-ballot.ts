@@ -1,7 +1,8 @@
 import type { ProxyCast, EncryptedBallot } from "../../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { BallotAnswer, Session, Voter } from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { reportFailure, reportResumeFailure } from "../../platform/report-failure.ts";
 import type { CastOutcome } from "../../ports/votes/ballots.ts";

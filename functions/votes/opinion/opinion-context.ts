@@ -1,5 +1,6 @@
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import type { BallotAnswer, Session, Voter } from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -1,5 +1,5 @@
 import type { OpinionScan } from "../../../schemas/ballots/opinion.ts";
-import type { BallotAnswer } from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import { normaliseForMatch } from "../../../schemas/values/normalise-text.ts";
 

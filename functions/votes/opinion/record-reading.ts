@@ -1,6 +1,7 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { BallotAnswer, Session, Voter } from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { StaleWrite, NotFound, Unavailable } from "../../platform/pure/errors.ts";

@@ -1,4 +1,3 @@
-import { loadActingOpener, loadOverseerSeat } from "../session/find-session.ts";
 import { undecidedMail } from "./undecided.mails.ts";
 import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
@@ -9,7 +8,6 @@ import type { Session } from "../../../schemas/votes/session.ts";
 import { AnnounceResultInput, AnnounceResultOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
@@ -18,19 +16,10 @@ import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts"
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { finalResults } from "./results.rules.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
-import { withCountedElectorate } from "../seats/seats.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
-import type { SessionMailRecipient } from "../session/session.mails.ts";
 import { notifyDeferredNominations } from "../session/open/notify-deferred.ts";
 import { buildAnnouncement, isResultOfSession, toBlocResult } from "./announcement.rules.ts";
-import {
-  buildVoterResultMail,
-  buildOpenerResultMail,
-  buildSessionCancelledMail,
-} from "./results.mails.ts";
 import type { PublishedResult } from "./secrecy.rules.ts";
-import { loadSeatedMembers } from "../session/seated-members.ts";
+import { notifyCancellation, notifyResult } from "./notify-voters.ts";
 
 const dependencies = [
   providers.checkpoints,
@@ -69,64 +58,11 @@ export async function announceResult(
     session.state === "announced"
       ? session
       : await deps.sessions.save({ ...session, state: "announced" });
-  const openerId = await notifyOpener(deps, announced);
-  const linkHolderIds = await loadLinkHolderIds(deps, announced);
-  await mapInBatches(
-    listVotersExcept(openerId, announced),
-    (voter) =>
-      deps.mailer.send(
-        buildVoterResultMail(announced, voter, deps.publicUrl, linkHolderIds.has(voter.personId)),
-      ),
-    5,
-  );
+  await notifyResult(deps, announced);
   await notifyDeferredNominations(deps, announced);
   await tryWriteAuditCheckpoint(deps);
   return { chosen: results.filter(({ outcome }) => outcome === "chosen").length };
 }
-
-/**
- * Revokes a cancelled session's ballot links and notifies its voters, its opener and the desk. The
- * task token is removed last, so that the sweep retries until all emails are sent.
- */
-const notifyCancellation = async (
-  deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,
-  session: Session,
-): Promise<void> => {
-  const { mailer, publicUrl } = deps;
-  await deps.links.revoke(session.id, "cancelled", { purpose: "ballot" });
-  const { round } = session;
-  const voters = [
-    ...roundVoters(session, round),
-    ...roundVoters(withCurrentHolders(session), round),
-  ];
-  const recipients = [
-    ...(await loadSeatedMembers(deps, session, voters)),
-    ...(await loadOpenerAndOverseers(deps, session)),
-  ];
-  const seen = new Set<string>();
-  const uniqueRecipients = recipients.filter(
-    ({ personId }) => !seen.has(personId) && seen.add(personId),
-  );
-  await mapInBatches(
-    uniqueRecipients,
-    (to) => mailer.send(buildSessionCancelledMail(session, to, publicUrl)),
-    5,
-  );
-  const { taskToken, ...withoutToken } = session;
-  if (taskToken !== undefined) await deps.sessions.save(withoutToken);
-};
-
-const loadOpenerAndOverseers = async (
-  { registry, clock }: Pick<Deps, "clock" | "registry">,
-  session: Session,
-): Promise<SessionMailRecipient[]> => {
-  const opener = await loadActingOpener({ clock, registry }, session);
-  const seat = await loadOverseerSeat({ registry }, session);
-  const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
-  return [...(opener ? [opener] : []), ...desk.map(({ person }) => person)].map(
-    ({ id, name, email }) => ({ personId: id, name, email }),
-  );
-};
 
 /**
  * Before the announcement, records the nominations frozen since the count, which wait for a later
@@ -217,54 +153,6 @@ const recordUndecided = async (
     ),
     ...(stage && due !== undefined && { stage: { ...stage, due } }),
   });
-};
-
-const notifyOpener = async (
-  { clock, registry, mailer, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
-  session: Session,
-): Promise<string | undefined> => {
-  const opener = await loadActingOpener({ clock, registry }, session);
-  if (!opener) return undefined;
-  const to = { personId: opener.id, name: opener.name, email: opener.email };
-  await mailer.send(buildOpenerResultMail(session, to, publicUrl));
-  return opener.id;
-};
-
-/** Loads the ids of the voters and deputies whose ballot links still work. */
-const loadLinkHolderIds = async (
-  deps: Pick<Deps, "clock" | "registry">,
-  session: Session,
-): Promise<ReadonlySet<string>> => {
-  // A successor to a seat that had already voted got no link.
-  const counted = session.results.flatMap(
-    (result) => withCountedElectorate(session, result).electorate,
-  );
-  const memberIds = (await loadSeatedMembers(deps, session, counted)).map((one) => one.personId);
-  const deputies = session.results
-    .flatMap(({ mandates = [] }) => mandates)
-    .filter(({ memberId }) => memberIds.includes(memberId));
-  return new Set([...memberIds, ...deputies.map(({ deputyId }) => deputyId)]);
-};
-
-/**
- * Returns everyone invited to vote in any round, without duplicates. Excludes the opener, who gets
- * a separate email.
- */
-const listVotersExcept = (
-  openedBy: string | undefined,
-  session: Session,
-): SessionMailRecipient[] => {
-  const deputies = session.results
-    .flatMap(({ mandates = [] }) => mandates)
-    .map(({ deputyId, name, email }) => ({ personId: deputyId, name, email }));
-  const voters = session.results.flatMap((result) =>
-    roundVoters(withCountedElectorate(session, { ...result, mandates: [] }), result.round),
-  );
-  const holders = roundVoters(withCurrentHolders(session), 1);
-  const recipients = [...holders, ...voters, ...deputies];
-  return [...new Map(recipients.map((item) => [item.personId, item])).values()].filter(
-    ({ personId }) => personId !== openedBy,
-  );
 };
 
 export const handler = step({

@@ -1,10 +1,6 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type {
-  BallotAnswer,
-  Candidate,
-  CandidateResult,
-  Session,
-} from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { Candidate, CandidateResult, Session } from "../../../schemas/votes/session.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import {
   roundCandidates,

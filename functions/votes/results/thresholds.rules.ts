@@ -1,10 +1,6 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type {
-  BallotAnswer,
-  Candidate,
-  CandidateResult,
-  Voter,
-} from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { Candidate, CandidateResult, Voter } from "../../../schemas/votes/session.ts";
 import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
 import { sessionRule, type SessionRules } from "../session/applicable-rule.rules.ts";
 

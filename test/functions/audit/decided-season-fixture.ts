@@ -50,7 +50,7 @@ import { databaseGlobalKey } from "../../../infra/local/emulators/dynamodb/in-pr
 import { startHost } from "../../../infra/local/host/host.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
-import type { BallotAnswer, VoteChoice } from "../../../schemas/votes/session.ts";
+import type { BallotAnswer, VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
 import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
 import { stubDeps } from "../../support/stub-deps.ts";

@@ -6,7 +6,8 @@ import { findIneligibilityReason } from "../../../functions/votes/session/open/e
 import { describeResult } from "../../../functions/votes/results/results.rules.ts";
 import { sessionRule } from "../../../functions/votes/session/applicable-rule.rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
-import type { BallotAnswer, Session } from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
 
 const day = "2022-10-10";

@@ -13,7 +13,7 @@ import { handOverSeatInSessions } from "../../../functions/votes/seats/hand-over
 import { showSession } from "../../../functions/votes/session/view/show-session.ts";
 import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
 import { listOpinions } from "../../../functions/votes/opinion/list-opinions.ts";
-import type { BallotAnswer } from "../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import { aBallotRequest, aSeatRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { signedInAs } from "../../support/sample-registry.ts";

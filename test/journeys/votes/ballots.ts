@@ -9,7 +9,7 @@ import {
   type BrowserPage,
   type SimulatedBrowser,
 } from "../../../infra/scenarios/demo/browser.ts";
-import type { VoteChoice } from "../../../schemas/votes/session.ts";
+import type { VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
 
 /** Picks a voter's choice for a nominee, given the nominee's name. */
 export type ChoicePicker = (nominee: string) => VoteChoice;

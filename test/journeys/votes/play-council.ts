@@ -8,7 +8,7 @@ import {
   createBrowser,
 } from "../../../infra/scenarios/demo/browser.ts";
 import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
-import type { VoteChoice } from "../../../schemas/votes/session.ts";
+import type { VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
 import type { SeasonHost } from "../season-host.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
 import { nameDeputy, loadOpinionBallot, enterWrittenOpinion } from "./absent-members.ts";

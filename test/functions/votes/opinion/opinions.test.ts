@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import { recordReading } from "../../../../functions/votes/opinion/record-reading.ts";
-import type { BallotAnswer } from "../../../../schemas/votes/session.ts";
+import type { BallotAnswer } from "../../../../schemas/votes/ballot-answer.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";

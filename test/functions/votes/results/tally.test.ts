@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { tallyRound } from "../../../../functions/votes/results/tally.rules.ts";
-import type { VoteChoice, Session } from "../../../../schemas/votes/session.ts";
+import type { VoteChoice } from "../../../../schemas/votes/ballot-answer.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
 
 const day = "2022-10-16";
