@@ -7,7 +7,7 @@ import { ScoreTable } from "../nominations/dossier/view/scores.page.tsx";
 import { sumScoreColumn } from "../nominations/scores/scores.rules.ts";
 import { getScaleMessages } from "../nominations/scores/scores.messages.ts";
 import { dossierMessages } from "../nominations/dossier/dossier.messages.ts";
-import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
+import { nominationMessages, withReference } from "../nominations/dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 import {
   DossierFileList,
@@ -28,7 +28,7 @@ export const NominationFacts = ({ nomination, season, owner, pledge }: Nominatio
   const text = (value: string) => (value === "" ? <span class="muted">{labels.none}</span> : value);
   return (
     <>
-      <Fold title={messages.about} result={folds.about}>
+      <Fold title={messages.about} result={withReference(folds.about, nomination, language)}>
         <SummaryList
           rows={[
             { label: labels.award, value: getAward(nomination.award).name[language] },

@@ -18,7 +18,7 @@ import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-sect
 import { HistoryCard } from "./timeline/history.page.tsx";
 import { NextCorrectionButton, DossierTasksFold } from "./dossier-tasks.page.tsx";
 import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
-import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
+import { nominationMessages, withReference } from "../nominations/dossier/nomination.messages.ts";
 import { ActionNotice, StatusSummary } from "./status.page.tsx";
 import type { NominationView } from "./status.rules.ts";
 import { FactConfirmationSection } from "./written-facts.page.tsx";
@@ -46,7 +46,11 @@ export const ShowNominationPage = (view: NominationView) => {
       ) : (
         <PageHead
           title={nomination.nominee.name}
-          caption={`${shortAwardName(proposedAward(nomination))[language]} · ${season.name}`}
+          caption={withReference(
+            `${shortAwardName(proposedAward(nomination))[language]} · ${season.name}`,
+            nomination,
+            language,
+          )}
         />
       )}
       <FrozenNotice {...view} />

@@ -30,6 +30,7 @@ import { voteOpeningWork } from "../votes/session/open/opening-work.rules.ts";
 import { tieWork } from "../votes/tie/tie-work.rules.ts";
 import { turnoutWork } from "../votes/turnout/turnout-work.rules.ts";
 import type { WorkKind } from "./kinds.messages.ts";
+import { silentProvinceWork } from "./stalls/silent-province.rules.ts";
 
 /** An obligation of a kind that has labels. */
 export type Work = Obligation<WorkKind>;
@@ -51,6 +52,7 @@ const kinds: {
     voteOpeningWork,
     draftingWork,
     awaitedSignatureWork,
+    silentProvinceWork,
   ],
   decision: [signatureWork],
   objection: [objectionWork],

@@ -122,6 +122,8 @@ export const NationalEnding = NominationEnding.exclude(["proposed"]);
  */
 export const Nomination = z.object({
   id: Id,
+  /** Such as `26-0412`. The store copies it from a row of its own, and no hash covers it. */
+  reference: z.string().optional(),
   seasonId: Slug,
   award: AwardCodeSchema,
   nominee: Nominee,

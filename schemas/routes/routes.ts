@@ -130,6 +130,7 @@ export const routes = {
   scoresLink: defineRoute("/scores/{link}"),
   scoresFile: defineRoute("/scores/{link}/files/{file}"),
   seatLink: defineRoute("/seat/{link}"),
+  search: defineRoute("/search"),
   sessions: defineRoute("/sessions"),
   newSession: defineRoute("/sessions/new"),
   session: defineRoute("/sessions/{id}"),

@@ -15,6 +15,7 @@ type Records = {
  * Bookkeeping fields that the store maintains or that every event changes. Left out of the hash.
  */
 const bookkeepingFields = [
+  "reference",
   "version",
   "eventCount",
   "eventKinds",

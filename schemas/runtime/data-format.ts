@@ -50,6 +50,7 @@ export const migrations = [
   { name: "list-cluster-years", to: 6, scope: "table" },
   { name: "follow-answers", to: 6, scope: "table" },
   { name: "claim-unique-values", to: 6, scope: "table" },
+  { name: "number-nominations", to: 6, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

@@ -210,6 +210,8 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     },
     { name: "session-announced", path: `/sessions/${sessions.announced}`, as: desk },
     { name: "desk", path: "/desk", as: desk },
+    { name: "search", path: "/search?q=nam+yang", as: desk },
+    { name: "search-unknown", path: "/search?q=22-9999", as: desk },
     { name: "desk-season", path: "/desk/season", as: desk },
     { name: "desk-several", path: `/desk/several?n=${nominations.inStage}`, as: desk },
     { name: "show-to-desk", path: nominationPath("inStage"), as: desk },

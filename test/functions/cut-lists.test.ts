@@ -26,6 +26,7 @@ import { aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
 import { parsePage } from "../support/page-reader.ts";
 import { decisionFixture } from "./decisions/decision-fixture.ts";
+import { aDraft } from "../support/a-nomination.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeEach(async () => {
@@ -154,7 +155,7 @@ describe("the desk's alerts", () => {
     const nomination = await deps.nominate();
     const stall = buildStall(nomination, "unreached", earlier(0), { names: ["Y Lan"] });
     await deps.stalls.saveMany([{ nominationId: nomination.id, stall }]);
-    const reason = new RegExp(formatStallReason(stall, "vi"), "gu");
+    const reason = new RegExp(formatStallReason(stall, aDraft(), "vi"), "gu");
     expect((await readDesk("failed", reason)).items).toBe(0);
     await write(numbers(101).map((number) => bounce(number)));
     expect((await readDesk("failed", reason)).items).toBe(1);

@@ -49,6 +49,10 @@ const withoutRecord = [
 /** Searches that match hundreds of records, or none. */
 const searches = [
   "/desk?name=po+ko",
+  "/search?q=htx+po+ko",
+  "/search?q=nguyen+thi+so",
+  "/search?q=mau",
+  "/search?q=khong+co+ai",
   "/registry?q=po+ko",
   "/registry?q=khong+co+ai",
   "/registry/organisations?province=Kon+Tum&q=htx",

@@ -54,7 +54,7 @@ const reviewBy = async (
   await season.settled();
 };
 
-it("lists nominations that are overdue, abandoned or awaiting an opinion, until a reminder or an answer", async () => {
+it("lists nominations that are overdue, abandoned or awaiting an opinion, until they are answered", async () => {
   const late = await createSubmittedNomination(season, { person: "Rơ Châm Muộn" });
   const begun = await createSubmittedNomination(season, { person: "Siu Dở Dang" });
   const asked = await createSubmittedNomination(season, { person: "Ksor Chờ Thuế" });
@@ -78,7 +78,7 @@ it("lists nominations that are overdue, abandoned or awaiting an opinion, until 
 
   expect(await stalledRow(asked)).toContain("Đang chờ ý kiến của Chi cục Thuế Chư Sê");
   await remind(asked);
-  expect(await stalledRow(asked)).toBe("");
+  expect(await stalledRow(asked)).toContain("Đã nhắc");
   const [again] = await fetchEmailsTo(season.url, office);
   expect(again?.subject).toContain("Nhắc: xin ý kiến, hạn 20/10/2022: Ksor Chờ Thuế");
   const [place = ""] = /\/office\/[\w-]{43}/.exec(again?.text ?? "") ?? [];
@@ -90,19 +90,19 @@ it("lists nominations that are overdue, abandoned or awaiting an opinion, until 
   expect(await stalledRow(begun)).toContain("Đang làm dở, chưa hoàn thành");
   expect(await stalledRow(late)).toBe("");
   await remind(begun);
-  expect(await stalledRow(begun)).toBe("");
+  expect(await stalledRow(begun)).toContain("Đã nhắc");
   await reviewBy(reviewer, begun, { answer: "approve" });
 
   await season.advanceTime(5 * day);
-  for (const one of [late, asked]) expect(await stalledRow(one)).toContain("Quá hạn trả lời");
+  for (const one of [late, asked]) expect(await stalledRow(one)).toContain("Tỉnh chưa thẩm định");
   await remind(late);
-  expect(await stalledRow(late)).toBe("");
+  expect(await stalledRow(late)).toContain("Đã nhắc");
   await season.advanceTime(hour);
-  expect(await stalledRow(late)).toBe("");
+  expect(await stalledRow(late)).toContain("Đã nhắc");
   await reviewBy(reviewer, late, { answer: "approve" });
   await season.advanceTime(4 * day);
   for (const one of [late, begun]) expect(await stalledRow(one)).toBe("");
-  expect(await stalledRow(asked)).toContain("Quá hạn");
+  expect(await stalledRow(asked)).toContain("chưa thẩm định");
 });
 
 it("lists nominations with no eligible holder and offers a way to assign one", async () => {

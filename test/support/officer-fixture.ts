@@ -177,6 +177,9 @@ export const nominationsInMemory = () => {
       const nomination = await store.find(id);
       return nomination && { nomination, files: await store.listFiles(id) };
     },
+    findByReference: () => Promise.resolve(undefined),
+    listLatestByOwner: (ownerId) => listed((nomination) => nomination.ownerId === ownerId),
+    searchOpenByNominee: () => Promise.resolve({ items: [], hasMore: false }),
     listAnswerFiles: () => Promise.resolve([]),
     saveAnswerFiles: () => Promise.reject(new Error("no council here")),
     listRequestCounts: () => Promise.resolve([]),

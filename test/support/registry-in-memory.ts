@@ -28,7 +28,7 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     countUnits: unsupported,
     searchUnits: unsupported,
     listSimilarUnits: unsupported,
-    searchOfficers: unsupported,
+    searchHolders: unsupported,
     searchAllUnits: unsupported,
     listFirstSeatsByRole: unsupported,
     findAllianceByProvince: (province, day) =>

@@ -112,6 +112,10 @@ export const keys = {
     SK: `EVENT#${padTo6(number)}`,
   }),
   file: (id: string, fileId: string): ItemKey => ({ PK: `NOMINATION#${id}`, SK: `FILE#${fileId}` }),
+  /** A reference is claimed under itself, and recorded under its nomination. */
+  reference: (reference: string): ItemKey => ({ PK: `REFERENCE#${reference}`, SK: "REFERENCE" }),
+  referenceOf: (id: string): ItemKey => ({ PK: `NOMINATION#${id}`, SK: "REFERENCE" }),
+  referenceCounter: (year: string): ItemKey => ({ PK: `REFERENCES#${year}`, SK: "COUNTER" }),
   answerFile: (id: string, question: number, fileId: string): ItemKey => ({
     PK: `NOMINATION#${id}`,
     SK: `ANSWER-FILE#${padTo3(question)}#${fileId}`,

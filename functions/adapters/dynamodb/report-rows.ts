@@ -8,11 +8,15 @@ import { buildNominationSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
 
 /**
- * Returns the index keys for the desk's search by name: none for an ended or provincial nomination.
+ * Returns the index keys for the search by name: none for an ended nomination. The desk's board reads
+ * only the national ones.
  */
 export const buildNomineeNameKeys = (entry: ReportedNomination) =>
-  entry.ending === undefined && !isProvincial(entry)
-    ? buildNameIndexKeys("NOMINEES", { id: entry.id, name: entry.nominee.name })
+  entry.ending === undefined
+    ? buildNameIndexKeys(isProvincial(entry) ? "PROVINCIAL-NOMINEES" : "NOMINEES", {
+        id: entry.id,
+        name: entry.nominee.name,
+      })
     : {};
 
 /**

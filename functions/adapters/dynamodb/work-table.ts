@@ -25,6 +25,7 @@ import {
   mergeUpdates,
   type TableWrite,
 } from "./table-writes.ts";
+import { PositiveInt } from "../../../schemas/primitives.ts";
 
 /** A client for the main DynamoDB table, with schema-validated reads and conditional writes. */
 export type WorkTable = ReturnType<typeof dynamoWorkTable>;
@@ -165,6 +166,21 @@ export const dynamoWorkTable = (TableName: string) => {
       request: Parameters<typeof queryTracked>[0],
     ): Promise<z.output<Schema>[]> =>
       (await queryTracked(request)).map((row) => parseRow(schema, row)),
+
+    /** Increments a counter and returns its value. A retry may skip a value, but none is returned twice. */
+    nextNumber: async (Key: ItemKey): Promise<number> => {
+      const { Attributes } = await callAws(
+        client.update({
+          TableName,
+          Key,
+          UpdateExpression: "ADD #last :one",
+          ExpressionAttributeNames: { "#last": "last" },
+          ExpressionAttributeValues: { ":one": 1 },
+          ReturnValues: "UPDATED_NEW",
+        }),
+      );
+      return PositiveInt.parse(Attributes?.["last"]);
+    },
 
     /** Applies the writes atomically. Throws `StaleWrite` if a condition or a claim fails. */
     write: async (writes: readonly TableWrite[]): Promise<void> => {

@@ -91,7 +91,7 @@ const searchUnits = async (
   if (search === "") return { found: [], more: false };
   const today = toLocalDate(clock.now());
   const [officers, alliances] = await Promise.all([
-    registry.searchOfficers(search, today, where),
+    registry.searchHolders(search, today, { where, role: "officer" }),
     registry.listAlliances(),
   ]);
   const ids = [...new Set(officers.holders.map(({ role }) => role.organisationId))];

@@ -57,7 +57,7 @@ export async function handleBulkAction(
 ): Promise<Reply> {
   const values = (method === "GET" ? query : form).getAll("n").slice(0, maxBulkSelection);
   if (values.length === 0) return seeOther(`${routes.desk()}?said=none`);
-  const chosen = await loadSelection(deps, values);
+  const chosen = await loadSelection(deps, values, seat.personId);
   if (chosen.length === 0) return seeOther(`${routes.desk()}?said=changed`);
   const act = parseBulkAction(form.get("act"));
   const choices = act === "reassign" ? await loadCommonSeats(deps, chosen) : undefined;
@@ -97,6 +97,7 @@ export async function handleBulkAction(
 const loadSelection = async (
   deps: BulkActionDeps,
   values: readonly string[],
+  viewerId: string,
 ): Promise<SelectedNomination[]> => {
   const ids = [...new Set(values.map((value) => value.split(" ")[0] ?? ""))];
   const found = (await deps.nominations.findMany(ids)).filter(({ state }) => state !== "closed");
@@ -107,7 +108,9 @@ const loadSelection = async (
   ]);
   return rows.map((row) => ({
     ...row,
-    mayRemind: findReminderRefusal(row.wait, undefined, deps.clock.now()) === undefined,
+    mayRemind:
+      findReminderRefusal(row.wait, undefined, deps.clock.now()) === undefined &&
+      !row.wait.eligible.some(({ id }) => id === viewerId),
     stage: stages.find(({ nominationId }) => nominationId === row.nomination.id),
     stall: recordedStalls.find(({ nominationId }) => nominationId === row.nomination.id),
   }));

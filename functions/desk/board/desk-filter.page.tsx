@@ -13,7 +13,7 @@ type Props = {
   readonly seasons: readonly Season[];
 };
 
-/** Renders the board's search by name, with the other filters folded unless one is set. */
+/** Renders the board's filters, folded unless one is set. Names are searched in the header. */
 export const FilterForm = ({ filter, seasons }: Props) => {
   const { language } = usePageContext();
   const messages = deskMessages[language].filter;
@@ -26,14 +26,8 @@ export const FilterForm = ({ filter, seasons }: Props) => {
       role="search"
       aria-label={messages.label}
     >
-      <TextField
-        name="name"
-        label={messages.name}
-        type="search"
-        value={filter.name}
-        maxlength={80}
-      />
-      <Button kind="secondary">{messages.find}</Button>
+      {/* Bookmarks of earlier releases filter by name. */}
+      {filter.name !== "" && <input type="hidden" name="name" value={filter.name} />}
       {isFiltered(filter) && <a href={routes.desk()}>{uiMessages[language].clearFilter}</a>}
       <details open={isFiltered({ ...filter, name: "" })}>
         <summary>{messages.others}</summary>

@@ -7,6 +7,7 @@ import type { DeskRow } from "./desk.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 import { areAllRecused } from "../../work/stalls/stall.rules.ts";
 import { formatStallReason, stallMessages } from "../../work/stalls/stalls.messages.ts";
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 
 /** Returns the localised title of a row's current stage, noting if the nomination was returned. */
 export const stageTitle = ({ nomination }: DeskRow, language: Language): string => {
@@ -52,7 +53,14 @@ export const describeRowProblems = (row: DeskRow, language: Language): readonly 
     ...(lacksCluster(nomination) ? [messages.noCluster] : []),
     ...(areAllRecused(wait) ? [messages.recused] : []),
     ...(stall && !kindsShownByRow.has(stall.kind)
-      ? [`${formatStallReason(stall, language)} ${formatStallSince(stall, language)}`]
+      ? [`${formatStallReason(stall, nomination, language)} ${formatStallSince(stall, language)}`]
       : []),
   ];
 };
+
+export function describeDossier(
+  { reference, award, province }: DeskRow["nomination"],
+  language: Language,
+): string {
+  return [reference, shortAwardName(award)[language], province].filter(Boolean).join(", ");
+}

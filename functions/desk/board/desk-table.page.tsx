@@ -1,4 +1,3 @@
-import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -8,7 +7,7 @@ import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import type { DeskRow } from "./desk.rules.ts";
-import { formatHolder, stageTitle } from "./desk-row.rules.ts";
+import { formatHolder, stageTitle, describeDossier } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 import { RouteDots } from "../../nominations/dossier/view/route-dots.page.tsx";
 
@@ -35,9 +34,7 @@ export const DeskTable = ({ rows }: Props) => {
               <a href={routes.nomination(row.nomination.id)}>
                 {labelNominee(row.nomination.nominee)}
               </a>
-              <span class="facts">
-                {shortAwardName(row.nomination.award)[language]}, {row.nomination.province}
-              </span>
+              <span class="facts">{describeDossier(row.nomination, language)}</span>
             </th>
             <td>
               <RouteDots nomination={row.nomination} />

@@ -5,7 +5,6 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 export const deskMessages = defineMessages({
   vi: {
     title: "Hồ sơ đang xét",
-    phone: "Điện thoại",
     pipeline: {
       label: "Hồ sơ theo từng bước",
       returned: "Đơn vị bổ sung",
@@ -33,9 +32,7 @@ export const deskMessages = defineMessages({
         : "Chưa thấy hồ sơ nào khớp; xem tiếp để tìm trong phần sau của danh sách.",
     filter: {
       label: "Lọc hồ sơ",
-      find: "Tìm",
       others: "Lọc theo đợt xét, bước, tỉnh",
-      name: "Tên đối tượng hoặc người đang giữ",
       season: "Đợt xét",
       stage: "Bước",
       province: "Tỉnh, thành phố",
@@ -115,7 +112,6 @@ export const deskMessages = defineMessages({
   },
   en: {
     title: "Open nominations",
-    phone: "Phone",
     pipeline: {
       label: "Nominations by stage",
       returned: "Returned",
@@ -143,9 +139,7 @@ export const deskMessages = defineMessages({
         : "No matches so far. Choose “See more” to search the rest of the list.",
     filter: {
       label: "Filter nominations",
-      find: "Search",
       others: "Filter by season, stage or province",
-      name: "Nominee or holder name",
       season: "Season",
       stage: "Stage",
       province: "Province",

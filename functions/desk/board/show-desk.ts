@@ -23,6 +23,9 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
 import { countListed, countSwept } from "./pipeline.rules.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import type { DeskRow } from "./desk.rules.ts";
 
 const decisionsPerPage = 25;
 
@@ -48,7 +51,7 @@ const dependencies = [
  */
 export async function showDesk(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, query }: SignedInRequest,
+  { pageContext, query, viewer }: SignedInRequest,
 ): Promise<Reply> {
   const filter = parseDeskFilter(query);
   const cursor = query.get("after") ?? undefined;
@@ -114,6 +117,10 @@ export async function showDesk(
     // Here it joins the rows' batch read.
     deps.operation.load(),
   ]);
+  const isForViewer = ({ nomination, stall }: DeskRow) =>
+    stall?.kind !== "overdue" ||
+    !isProvincial(nomination) ||
+    findViewerSeat(viewer, ["administrator"]) !== undefined;
   const unreachedSigners = ({ id }: Decision) =>
     findUnreachedRecipients(mailsAbout(id), now)
       .filter(({ personId }) => signers.includes(personId))
@@ -128,7 +135,10 @@ export async function showDesk(
     now,
     showsOverview,
     pipeline,
-    groups: groupStalledRows([...recordedRows, ...(stalledCursor === undefined ? rows : [])]),
+    groups: groupStalledRows([
+      ...recordedRows.filter(isForViewer),
+      ...(stalledCursor === undefined ? rows : []),
+    ]),
     lateWork: listLateWork(otherWork, now),
     hasMoreStalled:
       objectionPage?.next !== undefined ||

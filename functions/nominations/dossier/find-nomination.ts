@@ -21,12 +21,19 @@ export async function loadReadableNomination(
   id: string | undefined,
 ): Promise<Nomination> {
   const nomination = await loadNomination(deps, id);
-  if (
-    !canReadNomination(viewer, nomination) &&
-    !(await reviewsForSuccessor(deps, viewer, nomination))
-  )
+  if (!(await mayReadNomination(deps, viewer, nomination)))
     throw new NotFound(`Nomination ${nomination.id} is not readable by this viewer`);
   return nomination;
+}
+
+export async function mayReadNomination(
+  deps: Pick<Deps, "registry">,
+  viewer: Viewer,
+  nomination: Pick<Nomination, "allianceId" | "ownerId">,
+): Promise<boolean> {
+  return (
+    canReadNomination(viewer, nomination) || (await reviewsForSuccessor(deps, viewer, nomination))
+  );
 }
 
 const loadNomination = async (
@@ -43,7 +50,7 @@ const loadNomination = async (
 const reviewsForSuccessor = async (
   { registry }: Pick<Deps, "registry">,
   { seats }: Viewer,
-  { allianceId }: Nomination,
+  { allianceId }: Pick<Nomination, "allianceId">,
 ): Promise<boolean> => {
   const reviewerSeats = seats.filter(({ role }) => role === "reviewer");
   if (reviewerSeats.length === 0) return false;

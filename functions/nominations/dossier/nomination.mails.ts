@@ -51,6 +51,9 @@ export const nominationFactsBlock = (
 ): MailBlock => ({
   kind: "facts",
   rows: [
+    ...(nomination.reference === undefined
+      ? []
+      : [{ label: "Mã hồ sơ", value: nomination.reference }]),
     { label: "Đối tượng đề nghị", value: labelNominee(nomination.nominee) },
     { label: "Hình thức khen thưởng", value: awardName(nomination) },
     { label: "Đợt xét", value: season.name },

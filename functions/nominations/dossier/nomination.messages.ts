@@ -8,6 +8,7 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 /** Messages for a nomination's page: its status, its holder and the next step. */
 export const nominationMessages = defineMessages({
   vi: {
+    reference: "Mã hồ sơ",
     prepare: "Chuẩn bị hồ sơ",
     returnedTitle: "Hồ sơ được trả lại để bổ sung",
     returnedLead: (stage: string) => `Sửa xong và nộp lại, hồ sơ về thẳng bước: ${stage}.`,
@@ -109,6 +110,7 @@ export const nominationMessages = defineMessages({
     },
   },
   en: {
+    reference: "Reference",
     prepare: "Preparing the dossier",
     returnedTitle: "The dossier was returned for completion",
     returnedLead: (stage: string) =>
@@ -257,3 +259,13 @@ export const formatAmendedBy = (
   const { amendedBy: by, related } = amendmentMessages[language];
   return `${by[amended.act]} ${related(amended.number, formatShortDate(amended.date))}`;
 };
+
+/** Adds a nomination's reference to the caption of its page. */
+export function withReference(
+  caption: string,
+  { reference }: Pick<ListedNomination, "reference">,
+  language: Language,
+): string {
+  const label = nominationMessages[language].reference;
+  return reference === undefined ? caption : `${caption} · ${label} ${reference}`;
+}

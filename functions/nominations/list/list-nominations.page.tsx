@@ -170,7 +170,9 @@ const toTask = (nomination: Nomination, { seasons, organisations, byList }: Rows
   const { state, nominee, holder, due, ending, amended } = nomination;
   const season = seasons.find(({ id }) => id === nomination.seasonId);
   const holderName = organisations.find(({ id }) => id === holder?.organisationId)?.name;
+  const listId = byList && currentListId(nomination);
   const facts = [
+    listId === undefined ? nomination.reference : undefined,
     shortAwardName(proposedAward(nomination))[language],
     state === "in-stage" && holderName !== undefined ? messages.at(holderName) : season?.name,
     due === undefined || state === "closed"
@@ -178,7 +180,6 @@ const toTask = (nomination: Nomination, { seasons, organisations, byList }: Rows
       : messages.due(formatDeadline(due, pageContext, "short")),
     formatAmendedBy(nomination, language),
   ];
-  const listId = byList && currentListId(nomination);
   return {
     title: listId === undefined ? labelNominee(nominee) : messages.listOf(nominee.name),
     href: listId === undefined ? routes.nomination(nomination.id) : routes.peopleList(listId),

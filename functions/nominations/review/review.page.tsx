@@ -31,6 +31,7 @@ import type { ReviewContent } from "./review-content.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
 import { ResubmissionCard } from "../dossier/view/resubmission.page.tsx";
 import { scoredLines } from "./review-form.rules.ts";
+import { withReference } from "../dossier/nomination.messages.ts";
 
 type SectionProps = { readonly content: ReviewContent };
 
@@ -73,7 +74,7 @@ export const ReviewPage = (props: Props) => {
       <AnswerRecordedNotice done={done} left={left} />
       <PageHead
         title={nomination.nominee.name}
-        caption={getStageRule(stage.stage).title[language]}
+        caption={withReference(getStageRule(stage.stage).title[language], nomination, language)}
         lead={<AwardAndDueDate {...props} />}
       />
       <OnHoldNotice {...props} />

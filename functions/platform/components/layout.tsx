@@ -9,6 +9,7 @@ import { HelpLine } from "./help-line.tsx";
 import { Icon } from "./state-tag.tsx";
 import { formMessages } from "../forms/form.messages.ts";
 import { usePageContext } from "./use-page-context.ts";
+import { SiteSearch } from "./site-search.tsx";
 
 type Script = "upload" | "compare" | "passkey" | "viewer" | "points";
 
@@ -109,6 +110,7 @@ const SiteHeader = () => {
           <Emblem />
           <strong>{messages.product}</strong>
         </a>
+        <SiteSearch />
         {viewer ? (
           <a class="to-menu" href="#menu">
             {messages.mainMenu}

@@ -7,6 +7,7 @@ export const uiMessages = defineMessages({
     purpose: "Thi đua, khen thưởng – Liên minh Hợp tác xã Việt Nam",
     skip: "Đến nội dung chính",
     mainMenu: "Mục lục",
+    search: { label: "Tìm hồ sơ", hint: "Mã hồ sơ, tên đơn vị hoặc tên người", act: "Tìm" },
     closeMenu: "Đóng mục lục",
     signOut: "Đăng xuất",
     otherLanguage: "English",
@@ -72,6 +73,7 @@ export const uiMessages = defineMessages({
       `Tệp này lớn hơn ${megabytes} MB nên chưa được gửi. Hãy chụp hoặc quét lại với chất lượng thấp hơn, rồi chọn tệp mới.`,
   },
   en: {
+    search: { label: "Find a dossier", hint: "Reference, unit or person", act: "Find" },
     product: "Suy Tôn",
     purpose: "Emulation and commendation – Vietnam Cooperative Alliance",
     skip: "Skip to the main content",

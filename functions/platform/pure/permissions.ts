@@ -66,10 +66,21 @@ export const findReportSeat = (viewer: Viewer | undefined) =>
   findViewerSeat(viewer, ["desk", "administrator", "council-chair", "chairman"]);
 
 /** Whether the viewer may read a nomination, as its owner, its alliance's reviewer or the desk. */
-export const canReadNomination = (viewer: Viewer | undefined, nomination: Nomination): boolean =>
+export const canReadNomination = (
+  viewer: Viewer | undefined,
+  nomination: Pick<Nomination, "allianceId" | "ownerId">,
+): boolean =>
   findOwnerSeat(viewer, nomination) !== undefined ||
   findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined ||
   findDeskSeat(viewer) !== undefined;
+
+/** The desk may contact every holder, and a province its own cooperatives. Others see only names. */
+export const canContactHolder = (
+  viewer: Viewer,
+  { holder, allianceId }: Pick<Nomination, "allianceId" | "holder">,
+): boolean =>
+  findDeskSeat(viewer) !== undefined ||
+  (holder?.role === "officer" && findViewerSeat(viewer, ["reviewer"], allianceId) !== undefined);
 
 /** Converts a seat to the actor recorded in audit events. */
 export const actorFromSeat = ({

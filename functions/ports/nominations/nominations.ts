@@ -25,7 +25,7 @@ export type NominationChange = {
    * The nomination as it was read; its version is the optimistic lock. Absent for a new nomination.
    */
   readonly before?: Nomination;
-  /** The new state. The store sets the version, event count, chain head and history summary. */
+  /** The new state. The store sets the reference, version, event count, chain head and history summary. */
   readonly after: Nomination;
   /**
    * The decision that lists this nomination, if the change affects its list. The decision's version
@@ -68,6 +68,7 @@ export type OpenNominationFilter = {
 /** Stores nominations with their events, stages, files, dossier versions and objections. */
 export type NominationStore = {
   readonly find: (id: Id) => Promise<Nomination | undefined>;
+  readonly findByReference: (reference: string) => Promise<Nomination | undefined>;
   readonly findMany: (ids: readonly Id[]) => Promise<Nomination[]>;
   /**
    * Writes the change atomically. Throws `StaleWrite` if the nomination changed since it was read.
@@ -111,6 +112,18 @@ export type NominationStore = {
   ) => Lagging<Page<Nomination>>;
   /** Lists all of an organisation's nominations, oldest first. Not for a page. */
   readonly listAllByOwner: (ownerId: string) => Promise<Nomination[]>;
+  /** `listByOwner` without the dossiers' texts. */
+  readonly listLatestByOwner: (
+    ownerId: string,
+    limit: number,
+    cursor?: string,
+  ) => Lagging<Page<ListedNomination>>;
+  /** Finds the first submitted, open nominations whose nominee's name ends with the text. */
+  readonly searchOpenByNominee: (
+    name: string,
+    /** Without it, those of all alliances. */
+    allianceIds?: readonly string[],
+  ) => Lagging<{ readonly items: readonly ListedNomination[]; readonly hasMore: boolean }>;
   /** Lists the report rows of all of a season's submitted nominations. For a province's season only. */
   readonly listReported: (seasonId: string) => Promise<ReportedNomination[]>;
   /** Lists summaries of the nominations that an organisation created on or after `from`. */

@@ -101,13 +101,13 @@ export type Registry = PledgeStore & {
   /** Lists all seats of an organisation, including past ones. */
   readonly listSeatsByOrganisation: (organisationId: string) => Promise<PersonRole[]>;
   /**
-   * Searches for officers by their name, their unit's name, or their email address.
+   * Searches for the holders of seats by their name, their unit's name, or their email address.
    * `hasMore` means that the result is truncated and needs a narrower search.
    */
-  readonly searchOfficers: (
+  readonly searchHolders: (
     name: string,
     day: LocalDate,
-    where?: UnitNamePart,
+    options?: { readonly where?: UnitNamePart; readonly role?: RoleName },
   ) => Lagging<{ readonly holders: readonly SeatHolder[]; readonly hasMore: boolean }>;
   /** Searches all provinces for the first few matches. */
   readonly searchAllUnits: (

@@ -31,8 +31,17 @@ import {
   toOrganisationDetails,
 } from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
+import { locateUnitDossiers } from "../../nominations/list/load-located.ts";
 
-const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry];
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.hasher,
+  providers.mailRecords,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+];
 
 type EditOrganisationDeps = DepsFrom<typeof dependencies>;
 
@@ -60,7 +69,15 @@ export function editOrganisation(
       existing?.mergedInto === undefined
         ? undefined
         : await registry.findOrganisation(existing.mergedInto);
-    const pageProps = { existing, people };
+    const dossiers =
+      existing && method === "GET"
+        ? await locateUnitDossiers(deps, viewer, existing.id, query.get("dossiers") ?? undefined)
+        : undefined;
+    const pageProps = {
+      existing,
+      people,
+      dossiers: dossiers && { ...dossiers, now: deps.clock.now() },
+    };
     const stored = existing && {
       name: existing.name,
       registrationNumber: existing.registrationNumber,

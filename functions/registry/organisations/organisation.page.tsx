@@ -18,12 +18,23 @@ import { registryMessages } from "../registry.messages.ts";
 import { describeUnit } from "./describe-unit.messages.ts";
 import { isEditableOrganisation } from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { locatedMessages } from "../../nominations/list/located.messages.ts";
+import { type LocatedDossier, LocatedTable } from "../../nominations/list/located.page.tsx";
+import { PageLinks } from "../../platform/components/page-links.tsx";
 
 type Props = {
   /** The stored organisation; undefined when adding a new one. */
   readonly existing: Organisation | undefined;
   /** Its current role holders. */
   readonly people: readonly { readonly person: Person; readonly role: PersonRole }[];
+  readonly dossiers?:
+    | {
+        readonly items: readonly LocatedDossier[];
+        readonly next?: string | undefined;
+        readonly now: Instant;
+      }
+    | undefined;
   readonly form: FormState;
   readonly notice?: "added" | "appointed" | "ended" | "kept" | "proposed" | undefined;
   /** An existing unit with the same registration number or a similar name. */
@@ -33,11 +44,12 @@ type Props = {
 /** Renders one unit: its role holders and the form that adds or corrects it. */
 export const OrganisationPage = (props: Props) => {
   const { language } = usePageContext();
-  const { existing, notice, form } = props;
+  const { existing, notice, form, dossiers } = props;
+  const located = locatedMessages[language];
   const messages = organisationMessages[language];
   const title = existing?.name ?? messages.newTitle;
   return (
-    <Layout title={title}>
+    <Layout title={title} width={dossiers?.items[0] ? "board" : "reading"}>
       <FormProblems form={form} />
       {notice && (
         <Notice kind="done" title={messages.notices[notice]}>
@@ -56,6 +68,13 @@ export const OrganisationPage = (props: Props) => {
         }
       />
       {existing && <RoleHoldersSection {...props} existing={existing} />}
+      {dossiers?.items[0] && (
+        <section aria-labelledby="dossiers">
+          <h2 id="dossiers">{located.title}</h2>
+          <LocatedTable caption={located.title} dossiers={dossiers.items} now={dossiers.now} />
+          <PageLinks next={dossiers.next} parameter="dossiers" label={located.title} />
+        </section>
+      )}
       {existing && isEditableOrganisation(existing) && <h2>{messages.correct}</h2>}
       {(!existing || isEditableOrganisation(existing)) && <OrganisationFields {...props} />}
     </Layout>

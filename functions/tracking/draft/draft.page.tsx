@@ -6,7 +6,10 @@ import { meritMessages } from "../../nominations/achievement-report/merit.messag
 import { hasOnlyMeritLine } from "../../nominations/achievement-report/merit.rules.ts";
 import { UploadStatusNotice } from "../../nominations/documents/collect-files.page.tsx";
 import type { SlotEntry } from "../../nominations/dossier/checklist.rules.ts";
-import { nominationMessages } from "../../nominations/dossier/nomination.messages.ts";
+import {
+  nominationMessages,
+  withReference,
+} from "../../nominations/dossier/nomination.messages.ts";
 import { ConfirmedTextNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
 import { UnlistedNotice } from "../../nominations/dossier/view/unlisted.page.tsx";
 import { UnpledgedNotice } from "../../nominations/dossier/view/unpledged.page.tsx";
@@ -47,7 +50,11 @@ export const DraftPage = (props: Props) => {
       <UploadStatusNotice uploadStatus={props.uploadStatus} />
       <PageHead
         title={nomination.nominee.name}
-        caption={`${shortAwardName(nomination.award)[language]} · ${season.name}`}
+        caption={withReference(
+          `${shortAwardName(nomination.award)[language]} · ${season.name}`,
+          nomination,
+          language,
+        )}
         lead={hasMissedSeason ? undefined : lead(formatLongDate(season.closes, language))}
       />
       {hasMissedSeason && <MissedSeasonNotice {...props} />}

@@ -1,7 +1,7 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { findDeskSeat, findViewerSeat, canContactHolder } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationStatus } from "../status.rules.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
@@ -64,20 +64,24 @@ export async function loadTrace(
     voteObstacle:
       work?.blockedBy === "campaign" || work?.blockedBy === "voters" ? work.blockedBy : undefined,
     actions: isDesk
-      ? listHelpActions({ wait, stall, queueHead, isAdministrator, returnTo, now })
+      ? listHelpActions({
+          wait,
+          stall,
+          queueHead,
+          isAdministrator,
+          viewerId: viewer.person.id,
+          returnTo,
+          now,
+        })
       : [],
   };
 }
 
-/** The desk may contact every holder, and a province its own cooperatives. Others see only names. */
 const listContacts = (
   viewer: Viewer,
   { nomination, holders, owner: { joining } }: NominationStatus,
 ): HolderContact[] => {
-  const isEntitled =
-    findDeskSeat(viewer) !== undefined ||
-    (nomination.holder?.role === "officer" &&
-      findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined);
+  const isEntitled = canContactHolder(viewer, nomination);
   return holders.map(({ id, name, email, phone }) =>
     isEntitled
       ? { name, email, phone: phone ?? (joining?.personId === id ? joining.phone : undefined) }

@@ -56,7 +56,7 @@ export const TraceSection = (view: NominationView) => {
     <section class="trace" aria-labelledby="trace">
       <h2 id="trace">
         {stall && !voteObstacle ? (
-          <StateTag shape="alert" text={formatStallReason(stall, language)} />
+          <StateTag shape="alert" text={formatStallReason(stall, nomination, language)} />
         ) : (
           describeWait(nomination, trace, language)
         )}

@@ -107,6 +107,7 @@ const TaskButton = ({ task, kind, linkPath, email }: Props) => {
   const [, , label] = workLabels[language][task.kind];
   const opens =
     task.kind === "review" && task.tasks.length > 1 ? pendingReviewMessages[language].begin : label;
+  if (task.isNoticeOnly) return null;
   if (task.href !== undefined)
     return (
       <ButtonLink href={task.href} kind={kind}>

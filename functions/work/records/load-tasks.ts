@@ -33,6 +33,7 @@ import {
 import { maxRows, type PersonLists, queryLists } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
 
 /** What waits for a person, and the open or recent dossiers that they have passed on. */
 export type TaskOverview = {
@@ -60,6 +61,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
 
     loadLinkedWork(deps, viewer, lists.links, lists.known),
     loadTurnoutWork(deps, viewer),
+    loadSilentReviewerWork(deps, viewer, pendingOrganisations),
     loadRequestWork(deps, viewer, lists),
     loadUnitWork(deps, viewer, lists, pendingOrganisations),
     loadRegistryWork(deps, lists),
@@ -151,6 +153,26 @@ async function loadStalledWork(deps: WorkDeps, { stalls, known }: PersonLists) {
     );
   });
   return markCut(work, stalls.hasMore);
+}
+
+/** An alliance's other seats have no list of its reviewer's dossiers, so this reads those due first. */
+async function loadSilentReviewerWork(
+  deps: WorkDeps,
+  viewer: Viewer,
+  pendingOrganisations: Promise<readonly Organisation[]>,
+): Promise<Work[]> {
+  const now = deps.clock.now();
+  const queues = (await pendingOrganisations)
+    .filter(
+      ({ id, kind }) => kind === "provincial-alliance" && !findViewerSeat(viewer, ["reviewer"], id),
+    )
+    .flatMap(({ id: organisationId }) =>
+      [false, true].map((votes) =>
+        deps.taskSources.listQueue({ role: "reviewer", organisationId }, votes, maxRows.stalls),
+      ),
+    );
+  const silent = (await Promise.all(queues)).flat().filter((one) => findProvinceSilence(one, now));
+  return (await loadDossiers(deps, silent)).flatMap((dossier) => silentProvinceWork(dossier, now));
 }
 
 async function loadTurnoutWork({ clock, taskSources }: WorkDeps, viewer: Viewer): Promise<Work[]> {

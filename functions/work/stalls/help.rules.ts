@@ -11,6 +11,7 @@ import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts
 import type { Work } from "../kinds.rules.ts";
 import { findResponsibleSeat, isLate, listRequests } from "../task.rules.ts";
 import type { DossierWait } from "./stall.rules.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 
 /** Something that helps a waiting nomination: a link, a form to post, or a note on who can act. */
 export type HelpAction = {
@@ -33,6 +34,7 @@ export type HelpFacts = {
   /** The first nomination that waits for the same vote, which counts the reminders of all. */
   readonly queueHead?: ListedNomination | undefined;
   readonly isAdministrator: boolean;
+  readonly viewerId: string | undefined;
   /** The page to return to after a reminder. */
   readonly returnTo: string;
   readonly now: Instant;
@@ -42,18 +44,30 @@ export type HelpFacts = {
 export function listHelpActions(facts: HelpFacts): readonly HelpAction[] {
   const { nomination, work } = facts.wait;
   if (!work || work.blockedBy === "hold") return listRemedies(facts);
+  // A silent province's own season never passes to the national desk.
+  if (facts.stall?.kind === "overdue" && isProvincial(nomination)) return [{ name: "phone" }];
   const reassign = {
     name: "reassign",
     href: routes.deskNominationReassign(nomination.id),
   } as const;
   const actions = [
     ...listRemedies(facts),
-    ...listNextSteps(facts, work),
+    ...withoutOwnReminder(facts, listNextSteps(facts, work)),
     ...(work.kind === "review" ? [reassign] : []),
     ...listStandIn(facts, work),
   ];
   const isNote = ({ name }: HelpAction) => name === "phone" || name === "remindedToday";
   return [...actions.filter((action) => !isNote(action)), ...actions.filter(isNote)];
+}
+
+/** Someone who holds the work is led to it, instead of being offered a reminder or their own phone. */
+function withoutOwnReminder({ wait, viewerId }: HelpFacts, steps: readonly HelpAction[]) {
+  if (!wait.eligible.some(({ id }) => id === viewerId)) return steps;
+  return steps.map((step): HelpAction =>
+    ["remind", "remindedToday", "phone"].includes(step.name)
+      ? { name: "own", href: routes.home() }
+      : step,
+  );
 }
 
 /** Lists the actions that remove the cause of a stall. */

@@ -17,8 +17,9 @@ import { currentStageName } from "../../nominations/dossier/dossier-work.rules.t
 import type { Work } from "../kinds.rules.ts";
 import { isLate, isPaused } from "../task.rules.ts";
 import { isCouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
+import { findProvinceSilence } from "./silent-province.rules.ts";
 
-/** Working days after a reminder or recent activity before a nomination counts as stalled. */
+/** Working days after recent activity before a nomination counts as stalled, and between two chases. */
 const graceWorkingDays = 2;
 
 /**
@@ -129,8 +130,11 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
     return buildStall(nomination, "unreached", first.since, { names, personId: first.personId });
   }
   if (wait.areMailsCut && recorded?.kind === "unreached") return recorded;
-  // The desk repairs what obstructs a province's own season, and does not chase it.
-  return isPaused(work) || isProvincial(nomination) ? undefined : detectInactivity(wait, work, now);
+  if (isPaused(work)) return undefined;
+  if (!isProvincial(nomination)) return detectInactivity(wait, work, now);
+  // Nobody chases a province's own season, until its reviewer has ignored every reminder.
+  const silentSince = findProvinceSilence(nomination, now);
+  return silentSince === undefined ? undefined : buildStall(nomination, "overdue", silentSince);
 }
 
 /** Detects the stalls in which the holder could act but has not. */
@@ -144,8 +148,6 @@ function detectInactivity(
     events?.findLast(
       (event) => event.at >= openedAt && kinds.includes(event.kind) && !isCouncilRequest(event),
     );
-  if (isWithinGrace(lastEvent("reminded")?.at ?? nomination.wait?.remindedAt?.at(-1), now))
-    return undefined;
   const vote = lastEvent("undecided");
   if (vote) {
     const why = UndecidedReason.parse(vote.facts["why"]);
@@ -192,7 +194,6 @@ const unitActivityKinds: readonly EventKind[] = [
 /** False if the history has no event from which `detectStall` could conclude anything. */
 export const mayHistoryShowStall = (nomination: Nomination, { kind }: Work): boolean =>
   mayHaveEvent(nomination, [
-    "reminded",
     "undecided",
     ...reviewerActivityKinds,
     ...(kind === "revision" ? unitActivityKinds : []),

@@ -1,6 +1,8 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Stall, StallKind, UndecidedReason } from "../../../schemas/nominations/stage.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
+import type { WaitingNomination } from "../../../schemas/rules/deadline.rules.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 
 /** Formats a stall reason, given the names of the people concerned. */
 type StallReasonMessage = (names: string) => string;
@@ -20,11 +22,23 @@ export const stallMessages = defineMessages({
       unreached: (names) => `Thư chưa tới ${names}`,
       short: (names) => `Phiên bỏ phiếu sẽ thiếu người: thư mời chưa tới ${names}`,
       undecided: () => "Phiên bỏ phiếu đã đóng mà chưa quyết định gì",
-      overdue: () => "Quá hạn trả lời",
       begun: () => "Đang làm dở, chưa hoàn thành",
       asked: (names) =>
         names === "" ? "Đang chờ đơn vị trả lời câu hỏi" : `Đang chờ ý kiến của ${names}`,
-    } satisfies Record<StallKind, StallReasonMessage>,
+    } satisfies Record<Exclude<StallKind, "overdue">, StallReasonMessage>,
+    delays: {
+      revision: "Đơn vị chưa nộp lại hồ sơ",
+      province: "Tỉnh chưa thẩm định",
+      appraisal: "Ban Tổ chức cán bộ chưa thẩm định",
+      cluster: "Cụm chưa mở phiên bỏ phiếu",
+      bloc: "Khối chưa bình xét",
+      council: "Ban Tổ chức cán bộ chưa mở phiên Hội đồng",
+      dispatch: "Tỉnh chưa trình khen thưởng",
+      draft: "Ban Tổ chức cán bộ chưa lập quyết định",
+      signature: "Chủ tịch chưa ký",
+    },
+    reminded: (day: string) => `Đã nhắc ${day}`,
+    remindAll: (count: number) => `Nhắc cả ${count} hồ sơ`,
     undecided: {
       "no-quorum": "Phiên bỏ phiếu không đủ người, nên chưa quyết định gì",
       "nobody-may-vote": "Phiên bỏ phiếu chưa quyết định gì: không thành viên nào được bỏ phiếu",
@@ -51,9 +65,10 @@ export const stallMessages = defineMessages({
       registry: "Mở danh bạ",
       draft: "Lập quyết định",
       remind: "Nhắc lại",
+      call: "Gọi điện",
+      own: "Mở việc của tôi",
       reassign: "Chuyển nơi khác thẩm định",
       objection: "Trả lời ý kiến",
-      several: "Xử lý cả nhóm",
     },
     others: (count: number) => `và ${count} hồ sơ khác`,
     about: (name: string, others: number) =>
@@ -75,11 +90,23 @@ export const stallMessages = defineMessages({
       unreached: (names) => `No mail has reached ${names}`,
       short: (names) => `Its vote will lack a quorum: no invitation has reached ${names}`,
       undecided: () => "Its vote decided nothing",
-      overdue: () => "Overdue",
       begun: () => "Started but not finished",
       asked: (names) =>
         names === "" ? "Awaiting an answer from the unit" : `Awaiting the opinion of ${names}`,
     },
+    delays: {
+      revision: "The unit has not resubmitted",
+      province: "The province has not appraised",
+      appraisal: "The national desk has not appraised",
+      cluster: "The cluster has not opened its vote",
+      bloc: "The bloc has not voted",
+      council: "The national desk has not opened the council’s vote",
+      dispatch: "The province has not sent its submission",
+      draft: "The national desk has not drafted the decision",
+      signature: "The chairman has not signed",
+    },
+    reminded: (day) => `Reminded ${day}`,
+    remindAll: (count) => `Remind of all ${count}`,
     undecided: {
       "no-quorum": "Its vote had no quorum and decided nothing",
       "nobody-may-vote": "Its vote decided nothing: no member may vote on it",
@@ -106,9 +133,10 @@ export const stallMessages = defineMessages({
       registry: "Open the registry",
       draft: "Draw up the decision",
       remind: "Remind",
+      call: "Phone",
+      own: "Open my tasks",
       reassign: "Reassign",
       objection: "Answer the objection",
-      several: "Act on the group",
     },
     others: (count) => `and ${count} more`,
     about: (name, others) => (others === 0 ? name : `${name} and ${others} more`),
@@ -119,7 +147,28 @@ export const stallMessages = defineMessages({
 });
 
 /** Returns the localised reason why a nomination has stalled. */
-export const formatStallReason = ({ kind, names, why }: Stall, language: Language): string => {
+export const formatStallReason = (
+  { kind, names, why }: Stall,
+  nomination: WaitingNomination,
+  language: Language,
+): string => {
   const messages = stallMessages[language];
+  if (kind === "overdue") return describeDelay(nomination, language);
   return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
 };
+
+/** Says who has not done what, for a nomination that is overdue. */
+export function describeDelay(nomination: WaitingNomination, language: Language): string {
+  const { state, route, current, holder, decisionId } = nomination;
+  const { delays } = stallMessages[language];
+  if (state === "returned") return delays.revision;
+  const review = holder?.role === "desk" ? delays.appraisal : delays.province;
+  return {
+    "province-review": review,
+    appraisal: review,
+    "cluster-vote": isProvincial(nomination) ? delays.bloc : delays.cluster,
+    "council-vote": delays.council,
+    dispatch: delays.dispatch,
+    decision: decisionId === undefined ? delays.draft : delays.signature,
+  }[route[current]?.name ?? "province-review"];
+}

@@ -46,7 +46,7 @@ describe("the sweep records why a nomination is stalled", () => {
     expect(await stallKinds()).toEqual([]);
     await sweepAt("2022-10-18T03:00:00.000Z");
     expect(await stallKinds()).toEqual(["overdue"]);
-    expect(await renderBoard()).toContain("Quá hạn trả lời");
+    expect(await renderBoard()).toContain("Tỉnh chưa thẩm định");
     await reviewDossier(deps, aReviewRequest(deps.tokens("lan").at(-1)!, { answer: "approve" }));
     expect(await renderBoard()).toContain("Không có hồ sơ nào đang vướng");
     await sweepAt("2022-10-18T04:00:00.000Z");
@@ -82,7 +82,7 @@ describe("the sweep records why a nomination is stalled", () => {
 
   it("shows the reason in each row of the filtered board and of its downloads", async () => {
     await sweepAt("2022-10-18T03:00:00.000Z");
-    const why = "Quá hạn trả lời từ 17/10/2022";
+    const why = "Tỉnh chưa thẩm định từ 17/10/2022";
     const query = new URLSearchParams("province=kon tum&as=csv");
     const download = downloadDesk.bind(undefined, { ...deps, makeWorkbook: writeWorkbook });
     const asFile = async () =>
@@ -117,7 +117,7 @@ it("keeps a nomination on the overdue list when its workflow extends the deadlin
   const filtered = await renderBoard("overdue=yes");
   for (const text of ["HTX Pô Kô", "lưu dấu trang"]) expect(filtered).toContain(text);
   await sweepAt("2022-10-18T03:00:00.000Z");
-  expect(await renderBoard()).toContain("Quá hạn trả lời");
+  expect(await renderBoard()).toContain("Tỉnh chưa thẩm định");
   const digest = deps.mails.findLast(({ to }) => to.personId === "desk")?.text ?? "";
   expect(digest).toContain("1 hồ sơ quá hạn ở nơi khác");
 });
@@ -132,7 +132,7 @@ describe("a decision that has not been drafted", () => {
         .map(String)
         .find((one) => one.includes(anId("n", 3)))!;
     const stalled = row(await renderBoard());
-    expect(stalled).toContain("Quá hạn trả lời");
+    expect(stalled).toContain("Ban Tổ chức cán bộ chưa lập quyết định");
     expect(stalled).toContain('href="/decisions?season=dot-xuat"');
     expect(stalled).toContain("Lập quyết định");
     const signer = "Nguyễn Văn Ký";

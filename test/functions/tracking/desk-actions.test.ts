@@ -300,11 +300,11 @@ describe("the desk’s list", () => {
     expect(nomineeNames(await list(query))).toEqual(names);
   });
 
-  it("offers remind and reassign actions labelled with the nominee, with a CSRF token in the form", async () => {
+  it("offers one action labelled with the nominee, with a CSRF token in the form", async () => {
     const row = (await list()).querySelector(".stalls > li");
     const form = row?.querySelector("form[action$=/remind]");
     expect(form?.querySelector("button")?.textContent).toContain("Nhắc lại – HTX Quá hạn");
     expect(form?.querySelector("[name=nonce]")?.getAttribute("value")).toBe("n0nce");
-    expect(row?.querySelector("a[href$=/reassign]")?.textContent).toContain("HTX Quá hạn");
+    expect(row?.querySelectorAll(".help :is(a, button)")).toHaveLength(1);
   });
 });

@@ -81,8 +81,8 @@ describe("a review", () => {
     deps.setNow("2022-10-17T16:59:00.000Z");
     expect(await readStalls()).toEqual([]);
     deps.setNow("2022-10-17T17:00:01.000Z");
-    expect((await readTrace()).why).toBe("Quá hạn trả lời");
-    expect(await readStalls()).toEqual([expect.stringContaining("Quá hạn trả lời")]);
+    expect((await readTrace()).why).toBe("Tỉnh chưa thẩm định");
+    expect(await readStalls()).toEqual([expect.stringContaining("Tỉnh chưa thẩm định")]);
     expect(await deps.stalls.listAll()).toEqual([]);
   });
 
@@ -110,7 +110,9 @@ describe("a review", () => {
   it("shares one row of the board with those stalled for the same reason and holder", async () => {
     await deps.nominate(2, { nominee: { ...(await deps.nomination(1)).nominee, name: "HTX Hai" } });
     deps.setNow("2022-10-18T03:00:00.000Z");
-    expect(await readStalls()).toEqual([expect.stringMatching(/HTX Pô Kô.*HTX Hai.*cả nhóm/s)]);
+    expect(await readStalls()).toEqual([
+      expect.stringMatching(/HTX Pô Kô.*HTX Hai.*Nhắc cả 2 hồ sơ/s),
+    ]);
   });
 
   it("reports that nobody was reminded when nobody holds the role", async () => {

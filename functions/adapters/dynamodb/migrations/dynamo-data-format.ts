@@ -26,6 +26,7 @@ import {
 import type { TableScanner } from "./scan-table.ts";
 import { indexTasks, signImportedAwards } from "./to-format-4.ts";
 import { tieAccounts } from "./tie-accounts.ts";
+import { numberNominations } from "./number-nominations.ts";
 
 const implementations: Readonly<
   Record<TableMigrationName, (context: MigrationContext) => Promise<void>>
@@ -47,6 +48,7 @@ const implementations: Readonly<
   "list-cluster-years": listClusterYears,
   "follow-answers": followAnswers,
   "claim-unique-values": claimUniqueValues,
+  "number-nominations": numberNominations,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

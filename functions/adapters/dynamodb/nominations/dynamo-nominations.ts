@@ -43,6 +43,7 @@ import { buildStageSumWrites } from "../report-sums.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildRequestCountWrite, createCouncilRequestMethods } from "./council-requests.ts";
+import { allocateReference, findByReference, restoreReference } from "./references.ts";
 
 const pageSize = 50;
 
@@ -123,12 +124,17 @@ const QueuedRow = Nomination.pick({ seasonId: true, route: true, current: true }
  */
 export const dynamoNominations = (table: WorkTable): NominationStore => ({
   find: (id) => table.get(Nomination, keys.nomination(id)),
+  findByReference: (reference) => findByReference(table, reference),
   findMany: (ids) => table.getMany(Nomination, ids.map(keys.nomination)),
 
   save: async (change) => {
     const { before, listedIn, events, stage, dossier, exclusive } = change;
     const { files = [], objections = [], mails = [] } = change;
-    const after = { ...change.after, ...summariseHistory(change.after, events) };
+    const { reference, writes: referenceWrites } =
+      before?.reference === undefined
+        ? await (before ? restoreReference : allocateReference)(table, change.after)
+        : { reference: before.reference, writes: [] };
+    const after = { ...change.after, reference, ...summariseHistory(change.after, events) };
     const left = hashNominationRecords(
       {
         nomination: after,
@@ -160,6 +166,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
         isListed: before?.ownerId === saved.ownerId,
       },
       ...(exclusive ? [buildCertificateClaim(saved, exclusive)] : []),
+      ...referenceWrites,
       ...buildReportWrites(before, saved),
       ...buildPublicationWrites(before, saved),
       ...objections.map(buildObjectionWrite),
@@ -217,6 +224,15 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
     table.queryTracked(Nomination, {
       index: "byPlace",
       partition: indexPartitions.placeOfOwner(ownerId),
+    }),
+  listLatestByOwner: (ownerId, limit, cursor) =>
+    table.queryLagging(ListedNomination, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfOwner(ownerId),
+      projection: listedNominationAttributes(),
+      newestFirst: true,
+      limit,
+      cursor,
     }),
   listCreatedSince: createListCreatedSince(table),
   listReported: (seasonId) => {

@@ -9,7 +9,7 @@ import type { TableWrite } from "../table-writes.ts";
  * The kinds of record that can be searched by name. Nominees are indexed only while their
  * nomination is open.
  */
-type NameIndexKind = "NOMINEES" | "PEOPLE" | "UNITS";
+type NameIndexKind = "NOMINEES" | "PROVINCIAL-NOMINEES" | "PEOPLE" | "UNITS";
 type NamedRecord = { readonly id: string; readonly name: string };
 
 /**

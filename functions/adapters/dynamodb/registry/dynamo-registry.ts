@@ -129,7 +129,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     },
     listNonOfficerSeats,
     listNonOfficerHolders: async (day) => attachPeople(await listNonOfficerSeats(day)),
-    searchOfficers: async (name, day, where = "end") => {
+    searchHolders: async (name, day, { where = "end", role } = {}) => {
       const emailMatch = name.includes("@") ? await findPersonByEmail(name.trim()) : undefined;
       const {
         seats,
@@ -138,10 +138,10 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       } = emailMatch
         ? { seats: await listSeatsByPerson(emailMatch.id, day), people: [emailMatch], more: false }
         : await searchSeatsByName(table, name, where);
-      const officers = seats.filter((entry) => entry.role === "officer" && isInForce(entry, day));
-      const uniqueSeats = [
-        ...new Map(officers.map((entry) => [canonicalJson(entry), entry])).values(),
-      ];
+      const held = seats.filter(
+        (entry) => entry.role === (role ?? entry.role) && isInForce(entry, day),
+      );
+      const uniqueSeats = [...new Map(held.map((entry) => [canonicalJson(entry), entry])).values()];
       return { holders: await attachPeople(uniqueSeats, people), hasMore };
     },
     ...createSeasonMethods(table),

@@ -1,6 +1,7 @@
 import { stallKinds } from "../../../../schemas/nominations/stage.ts";
 import type { DeskRow, StalledRow } from "../desk.rules.ts";
 import { seatKey } from "../../../../schemas/work/obligation.ts";
+import { isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
 
 /** Stalled nominations that share a reason and a holder, longest stalled first. */
 export type StallGroup = readonly [StalledRow, ...StalledRow[]];
@@ -38,5 +39,6 @@ function groupKey({
     task,
     wait?.passedOn?.to,
     work?.blockedBy,
+    isProvincial(nomination),
   ]);
 }

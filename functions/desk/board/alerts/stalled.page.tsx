@@ -1,4 +1,3 @@
-import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
 import type { Objection } from "../../../../schemas/nominations/objection.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
@@ -12,7 +11,7 @@ import type { StalledRow } from "../desk.rules.ts";
 import { PageLinks } from "../../../platform/components/page-links.tsx";
 import {
   describeUnreached,
-  formatHolder,
+  describeDossier,
   formatStallSince,
   stageTitle,
 } from "../desk-row.rules.ts";
@@ -25,7 +24,7 @@ import {
 import type { DossierWait } from "../../../work/stalls/stall.rules.ts";
 import { formatStallReason, stallMessages } from "../../../work/stalls/stalls.messages.ts";
 import type { StallGroup } from "./stall-groups.rules.ts";
-import { PhoneLink } from "../../../platform/components/phone-link.tsx";
+import { PhoneLink, phoneHref } from "../../../platform/components/phone-link.tsx";
 import { StateTag } from "../../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 
@@ -128,63 +127,74 @@ const ObjectionRow = ({ objections, isPrimary }: ObjectionRowProps) => {
 
 type GroupRowProps = Props & { readonly group: StallGroup; readonly isPrimary: boolean };
 
+const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
+
 const GroupRow = (props: GroupRowProps) => {
   const { language } = usePageContext();
   const { group, isPrimary } = props;
   const messages = stallMessages[language];
   const [first] = group;
-  const renderNominee = ({ nomination: { id, nominee, award, province } }: StalledRow) => (
-    <p>
-      <a href={routes.nomination(id)}>{labelNominee(nominee)}</a>{" "}
-      <span class="facts">
-        {shortAwardName(award)[language]}, {province}
-      </span>
-    </p>
+  const { nomination, stall, wait, daysLeft = 0 } = first;
+  const actions = listGroupActions(props);
+  const notes = labelHelpActions(actions, language).filter(({ href }) => href === undefined);
+  const buttons = labelHelpActions(chooseButton(actions, wait), language).map((action) =>
+    action.name === "remind" && action.fields === undefined
+      ? { ...action, text: messages.remindAll(Math.min(group.length, maxBulkSelection)) }
+      : action,
   );
+  const isLate = first.overdue && daysLeft < 0;
   return (
     <li>
       <div>
-        <h3>{formatStallReason(first.stall, language)}</h3>
-        {group.slice(0, maxNamesShown).map(renderNominee)}
+        <h3>
+          {formatStallReason(stall, nomination, language)}{" "}
+          <StateTag
+            shape="alert"
+            text={
+              isLate ? uiMessages[language].daysLeft(daysLeft) : formatStallSince(stall, language)
+            }
+          />
+        </h3>
+        {group.slice(0, maxNamesShown).map((row) => (
+          <DossierLine {...row} />
+        ))}
         {group.length > maxNamesShown && (
           <details>
             <summary>{messages.others(group.length - maxNamesShown)}</summary>
-            {group.slice(maxNamesShown).map(renderNominee)}
+            {group.slice(maxNamesShown).map((row) => (
+              <DossierLine {...row} />
+            ))}
           </details>
         )}
       </div>
-      <p>
-        {first.overdue && (first.daysLeft ?? 0) < 0 && (
-          <span class="facts">
-            <StateTag
-              shape="alert"
-              text={uiMessages[language].daysLeft(first.daysLeft ?? 0)}
-            />{" "}
-          </span>
-        )}
-        {stageTitle(first, language)},{" "}
-        {first.stall.kind === "overdue"
-          ? uiMessages[language].due(formatShortDate(toLocalDate(first.stall.since)))
-          : formatStallSince(first.stall, language)}
-        <span class="facts">{formatHolder(first, language)}</span>
-        {describeUnreached(first, language).map((text) => (
-          <span class="facts">{text}</span>
-        ))}
-        {first.wait.holders.map(
-          ({ name, phone }) =>
-            phone && (
-              <span class="facts">
-                {" "}
-                {first.wait.holders.length > 1 ? name : deskMessages[language].phone}:{" "}
+      <div>
+        {wait.holders.length === 0 && <p>{deskMessages[language].nobody}</p>}
+        {wait.holders.map(({ name, phone }) => (
+          <p>
+            <strong>{name}</strong>
+            {phone && (
+              <>
+                {" · "}
                 <PhoneLink phone={phone} />
-              </span>
-            ),
-        )}
-      </p>
+              </>
+            )}
+          </p>
+        ))}{" "}
+        <p class="facts">
+          {first.holder.organisation}. {stageTitle(first, language)},{" "}
+          {stall.kind === "overdue"
+            ? uiMessages[language].due(shortDay(stall.since))
+            : formatStallSince(stall, language)}
+          .
+        </p>
+        {[...describeUnreached(first, language), ...notes.map(({ text }) => text)].map((text) => (
+          <p class="facts">{text}</p>
+        ))}
+      </div>
       <div class="help">
         <ActionList
-          actions={labelHelpActions(listGroupActions(props), language)}
-          about={messages.about(first.nomination.nominee.name, group.length - 1)}
+          actions={buttons}
+          about={messages.about(nomination.nominee.name, group.length - 1)}
           isPrimary={isPrimary}
         />
       </div>
@@ -192,7 +202,38 @@ const GroupRow = (props: GroupRowProps) => {
   );
 };
 
-/** In a group, the actions that concern one nomination give way to the bulk action page. */
+const DossierLine = ({ nomination, wait }: StalledRow) => {
+  const { language } = usePageContext();
+  const remindedAt =
+    wait.work?.kind === "sign" ? wait.decision?.remindedAt : nomination.wait?.remindedAt?.at(-1);
+  return (
+    <p>
+      <a href={routes.nomination(nomination.id)}>{labelNominee(nomination.nominee)}</a>{" "}
+      <span class="muted">· {describeDossier(nomination, language)}</span>{" "}
+      {remindedAt !== undefined && (
+        <StateTag shape="half" text={stallMessages[language].reminded(shortDay(remindedAt))} />
+      )}
+    </p>
+  );
+};
+
+/**
+ * A row has one button; the other actions are on the dossier's page. When the reminders are used up
+ * it hands the work over, or else phones. After today's reminder it phones.
+ */
+function chooseButton(actions: readonly HelpAction[], { holders }: DossierWait): HelpAction[] {
+  const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);
+  const buttons = actions.filter(({ href }) => href !== undefined);
+  const calls = holders.flatMap(({ phone }): HelpAction[] =>
+    phone ? [{ name: "call", href: phoneHref(phone) }] : [],
+  );
+  if (!has("phone") && !has("remindedToday")) return buttons.slice(0, 1);
+  const remedies = buttons.filter(({ name }) => name === "address" || name === "run");
+  const handOvers = buttons.filter(({ name }) => name === "reassign" || name === "standIn");
+  return [...remedies, ...(has("phone") ? handOvers : []), ...calls, ...buttons].slice(0, 1);
+}
+
+/** In a group, the actions that concern one nomination lead to the bulk action page. */
 const listGroupActions = (props: GroupRowProps): readonly HelpAction[] => {
   const { viewer, path } = usePageContext();
   const { group, groups, now } = props;
@@ -209,11 +250,14 @@ const listGroupActions = (props: GroupRowProps): readonly HelpAction[] => {
       .map(({ nomination }) => nomination)
       .toSorted((a, b) => a.since.localeCompare(b.since))[0],
     isAdministrator: findViewerSeat(viewer, ["administrator"]) !== undefined,
+    viewerId: viewer?.person.id,
     returnTo: path,
     now,
   });
-  const shared = actions.filter(({ href }) => !href?.startsWith(`${routes.desk()}/`));
-  return group.length === 1 || shared.length === actions.length
-    ? actions
-    : [...shared, { name: "several", href: bulkUrl(group) }];
+  if (group.length === 1) return actions;
+  return actions.map((action) =>
+    action.href?.startsWith(`${routes.desk()}/`)
+      ? { name: action.name, href: bulkUrl(group) }
+      : action,
+  );
 };

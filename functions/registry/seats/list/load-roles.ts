@@ -29,7 +29,7 @@ export const loadRoles = async (
   const [officeHolders, officers, alliances, national] = await Promise.all([
     role === "officer" ? [] : registry.listNonOfficerHolders(day),
     searchesOfficers
-      ? registry.searchOfficers(search, day, where)
+      ? registry.searchHolders(search, day, { where, role: "officer" })
       : { holders: [], hasMore: false },
     registry.listAlliances(),
     registry.findOrganisations([nationalAllianceId]),

@@ -25,5 +25,7 @@ it("applies a part that fills its transaction without the rows of middle names",
     { put: { ...keys.sheetPart(id, 0), at: deps.clock.now(), state: "waiting", changes: stored } },
   ]);
   expect(await applyPendingSheetParts(table, id)).toBe(1);
-  expect((await deps.registry.searchOfficers("Bích", "2022-10-10")).holders).toHaveLength(24);
+  expect(
+    (await deps.registry.searchHolders("Bích", "2022-10-10", { role: "officer" })).holders,
+  ).toHaveLength(24);
 });

@@ -25,6 +25,6 @@ it.each([
   ["Xuân", []],
   ["Lê Bích", []],
 ])("finds officers by the middle of their present name: %s", async (search, ids) => {
-  const { holders } = await deps.registry.searchOfficers(search, "2022-10-10");
+  const { holders } = await deps.registry.searchHolders(search, "2022-10-10", { role: "officer" });
   expect(holders.map(({ person }) => person.id).toSorted()).toEqual(ids.toSorted());
 });

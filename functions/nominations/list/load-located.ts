@@ -1,0 +1,45 @@
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import { canContactHolder } from "../../platform/pure/permissions.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import type { Page } from "../../ports/paging.ts";
+import { loadWaits, type WaitDeps } from "../../work/stalls/load-waits.ts";
+import { mayReadNomination } from "../dossier/find-nomination.ts";
+import type { LocatedDossier } from "./located.page.tsx";
+
+export const maxLocatedPerList = 15;
+
+/** Works out where each nomination is and who holds it. Those that the viewer may not open are left out. */
+export async function locateDossiers(
+  deps: WaitDeps,
+  viewer: Viewer,
+  nominations: readonly ListedNomination[],
+): Promise<LocatedDossier[]> {
+  const mayRead = await Promise.all(nominations.map((one) => mayReadNomination(deps, viewer, one)));
+  const waits = await loadWaits(
+    deps,
+    nominations.filter((_, index) => mayRead[index]),
+  );
+  const organisations = await deps.registry.findOrganisations(
+    waits.flatMap(({ seat }) => seat?.organisationId ?? []),
+  );
+  return waits.map(({ nomination, work, season, seat, holders }) => ({
+    nomination,
+    work,
+    seasonCloses: season?.closes,
+    organisation: organisations.find(({ id }) => id === seat?.organisationId)?.name,
+    holders: holders.map(({ name, phone }) =>
+      canContactHolder(viewer, nomination) ? { name, phone } : { name },
+    ),
+  }));
+}
+
+/** Loads one page of a unit's dossiers, newest first, with its drafts and the finished ones. */
+export async function locateUnitDossiers(
+  deps: WaitDeps,
+  viewer: Viewer,
+  unitId: string,
+  cursor?: string,
+): Promise<Page<LocatedDossier>> {
+  const page = await deps.nominations.listLatestByOwner(unitId, maxLocatedPerList, cursor);
+  return { ...page, items: await locateDossiers(deps, viewer, page.items) };
+}

@@ -1,0 +1,30 @@
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+
+export const locatedMessages = defineMessages({
+  vi: {
+    columns: { dossier: "Hồ sơ", place: "Đang ở", due: "Hạn" },
+    title: "Hồ sơ của đơn vị",
+    none: "Đơn vị chưa lập hồ sơ nào.",
+    older: "Xem các hồ sơ cũ hơn",
+    draft: "Đơn vị chưa nộp",
+    returned: "Đơn vị bổ sung",
+    edited: (day: string) => `Sửa lần cuối ${day}`,
+    since: (day: string) => `từ ${day}`,
+    nobody: "Chưa có ai phụ trách",
+    submitBy: "hạn nộp hồ sơ",
+    decision: (number: string) => `Quyết định ${number}`,
+  },
+  en: {
+    columns: { dossier: "Dossier", place: "Where it is", due: "Due" },
+    title: "The unit’s dossiers",
+    none: "The unit has no dossier yet.",
+    older: "See older dossiers",
+    draft: "Not submitted yet",
+    returned: "Returned to the unit",
+    edited: (day) => `Last edited ${day}`,
+    since: (day) => `since ${day}`,
+    nobody: "Nobody holds the role",
+    submitBy: "deadline for submitting",
+    decision: (number) => `Decision ${number}`,
+  },
+});

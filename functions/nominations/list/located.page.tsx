@@ -1,0 +1,153 @@
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
+import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
+import { PhoneLink } from "../../platform/components/phone-link.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { uiMessages } from "../../platform/messages/ui.messages.ts";
+import type { Work } from "../../work/kinds.rules.ts";
+import { describeDelay } from "../../work/stalls/stalls.messages.ts";
+import { isLate } from "../../work/task.rules.ts";
+import { formatCurrentEnding } from "../dossier/nomination.messages.ts";
+import { RouteDots } from "../dossier/view/route-dots.page.tsx";
+import { freezeMessages } from "../eligibility/freeze.messages.ts";
+import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { locatedMessages } from "./located.messages.ts";
+
+/** A nomination with what tells a caller where it is. A phone number is set only if the viewer may see it. */
+export type LocatedDossier = {
+  readonly nomination: ListedNomination;
+  readonly work: Work | undefined;
+  readonly seasonCloses: LocalDate | undefined;
+  readonly organisation: string | undefined;
+  readonly holders: readonly { readonly name: string; readonly phone?: string | undefined }[];
+};
+
+type Props = {
+  readonly caption: string;
+  readonly dossiers: readonly LocatedDossier[];
+  readonly now: Instant;
+};
+
+const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
+
+export const LocatedTable = ({ caption, dossiers, now }: Props) => {
+  const { language } = usePageContext();
+  return (
+    <table class="open-rows">
+      <caption class="hidden">{caption}</caption>
+      <thead>
+        <tr>
+          {Object.values(locatedMessages[language].columns).map((title) => (
+            <th scope="col">{title}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {dossiers.map((dossier) => {
+          const { nomination } = dossier;
+          const award = shortAwardName(proposedAward(nomination))[language];
+          return (
+            <tr>
+              <th scope="row">
+                <a href={routes.nomination(nomination.id)}>
+                  {[nomination.reference, award].filter(Boolean).join(" · ")}
+                </a>{" "}
+                <span class="facts">{labelNominee(nomination.nominee)}</span>
+              </th>
+              <td>
+                <Place {...dossier} now={now} />
+              </td>
+              <td>
+                <Due {...dossier} now={now} />
+              </td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+};
+
+type CellProps = LocatedDossier & { readonly now: Instant };
+
+const Place = ({ nomination, work, organisation, holders, now }: CellProps) => {
+  const { language } = usePageContext();
+  const messages = locatedMessages[language];
+  const { state, route, current, ending, amended, decisionNumber } = nomination;
+  if (state === "closed") {
+    const shape = ending === "decided" && amended?.act !== "revoke" ? "tick" : "info";
+    return (
+      <>
+        <StateTag shape={shape} text={formatCurrentEnding(nomination, language)} />{" "}
+        {decisionNumber !== undefined && (
+          <span class="facts">{messages.decision(decisionNumber)}</span>
+        )}
+      </>
+    );
+  }
+  const stage = route[current];
+  if (state === "draft" || !stage)
+    return (
+      <>
+        {messages.draft}{" "}
+        <span class="facts">{messages.edited(shortDay(nomination.updatedAt))}</span>
+      </>
+    );
+  const title =
+    state === "returned"
+      ? messages.returned
+      : getStageTitles(stage.name, nomination).shortTitle[language];
+  return (
+    <>
+      <RouteDots nomination={nomination} />
+      {work && isLate(work, now) ? describeDelay(nomination, language) : title},{" "}
+      {messages.since(shortDay(work?.since ?? nomination.since))}{" "}
+      {(holders.length === 0 ? [{ name: messages.nobody, phone: undefined }] : holders).map(
+        ({ name, phone }) => (
+          <span class="facts">
+            {[name, organisation].filter(Boolean).join(", ")}
+            {phone && (
+              <>
+                {" · "}
+                <PhoneLink phone={phone} />
+              </>
+            )}{" "}
+          </span>
+        ),
+      )}
+    </>
+  );
+};
+
+const Due = ({ nomination, work, seasonCloses, now }: CellProps) => {
+  const { language } = usePageContext();
+  const messages = locatedMessages[language];
+  const label = <span class="on-phone">{messages.columns.due} </span>;
+  if (nomination.state === "closed") return null;
+  if (isFrozen(nomination)) return <StateTag shape="pause" text={freezeMessages[language].mark} />;
+  if (nomination.state === "draft" && seasonCloses !== undefined)
+    return (
+      <>
+        {label}
+        {formatShortDate(seasonCloses)} <span class="facts">{messages.submitBy}</span>
+      </>
+    );
+  if (!work?.deadline) return null;
+  const { due } = work.deadline;
+  const days = workingDaysBetween(now, due);
+  const left = uiMessages[language].daysLeft(days);
+  return (
+    <>
+      {label}
+      {shortDay(due)} {isLate(work, now) && days < 0 && <StateTag shape="alert" text={left} />}
+      {due >= now && <span class="facts">{left}</span>}
+    </>
+  );
+};

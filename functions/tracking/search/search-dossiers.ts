@@ -1,0 +1,130 @@
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import { parseReference } from "../../../schemas/nominations/reference.ts";
+import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { toSearchWords } from "../../../schemas/values/normalise-text.ts";
+import * as providers from "../../adapters/providers.ts";
+import { mayReadNomination } from "../../nominations/dossier/find-nomination.ts";
+import { locateDossiers, maxLocatedPerList } from "../../nominations/list/load-located.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
+import { findMatches } from "./find-matches.ts";
+import { type SearchResults, SearchPage } from "./search.page.tsx";
+
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.mailRecords,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+  providers.taskSources,
+];
+
+type SearchDeps = DepsFrom<typeof dependencies>;
+
+const maxSearchChars = 200;
+
+/** Each list of dossiers costs a query. Further matches are shown without theirs. */
+const maxLists = 3;
+
+/** Which queues of a seat hold its work: that of reviews (`false`), and that of votes (`true`). */
+const queuesOfRole: Partial<Record<RoleName, readonly boolean[]>> = {
+  reviewer: [false, true],
+  desk: [false, true],
+  "cluster-voter": [true],
+  chairman: [false],
+};
+
+/** Finds dossiers by their reference, or by the name of a unit, a person or an open dossier's nominee. */
+export async function searchDossiers(
+  deps: SearchDeps,
+  { pageContext, query, viewer }: SignedInRequest,
+): Promise<Reply> {
+  const text = (query.get("q") ?? "").trim();
+  const show = (props: Pick<Parameters<typeof SearchPage>[0], "problem" | "results">) =>
+    htmlReply(pageContext, SearchPage, { ...props, text, now: deps.clock.now() });
+  if (text.length > maxSearchChars) return show({ problem: "long" });
+  if (toSearchWords(text).length === 0) return show({ problem: "empty" });
+  const reference = parseReference(text);
+  if (reference === undefined) return show({ results: await searchNames(deps, viewer, text) });
+
+  const nomination = await deps.nominations.findByReference(reference);
+  if (!nomination || !(await mayReadNomination(deps, viewer, nomination)))
+    return show({ problem: "reference" });
+  if (nomination.state !== "draft") return seeOther(routes.nomination(nomination.id));
+  // A draft has no holder, so its own page would not say whom to phone.
+  const owners = await deps.registry.findOrganisations([nomination.ownerId]);
+  const dossiers = await locateDossiers(deps, viewer, [nomination]);
+  const units = await Promise.all(
+    owners.map(async (unit) => ({ unit, officers: await loadOfficers(deps, unit), dossiers })),
+  );
+  return show({ results: { units, people: [], nominees: [], hasMore: false } });
+}
+
+async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Promise<SearchResults> {
+  const { nominations, taskSources } = deps;
+  const isDesk = findDeskSeat(viewer) !== undefined;
+  const reviewed = viewer.seats.flatMap(({ role, organisationId }) =>
+    role === "reviewer" ? [organisationId] : [],
+  );
+  const [{ units, holders, hasMore }, nominees] = await Promise.all([
+    findMatches(deps, viewer, text),
+    nominations.searchOpenByNominee(text, isDesk ? undefined : reviewed),
+  ]);
+  const queues = holders
+    .flatMap(({ role: seat }) => (queuesOfRole[seat.role] ?? []).map((votes) => ({ seat, votes })))
+    .slice(0, maxLists);
+  const listedUnits = units.slice(0, Math.max(1, maxLists - queues.length));
+  const [owned, held, officers] = await Promise.all([
+    Promise.all(listedUnits.map(({ id }) => nominations.listLatestByOwner(id, maxLocatedPerList))),
+    Promise.all(
+      queues.map(({ seat, votes }) => taskSources.listQueue(seat, votes, maxLocatedPerList)),
+    ),
+    Promise.all(units.map((unit) => loadOfficers(deps, unit))),
+  ]);
+  const listed = [...owned.flatMap(({ items }) => items), ...held.flat()];
+  const others = nominees.items.filter(({ id }) => !listed.some((one) => one.id === id));
+  const located = await locateDossiers(deps, viewer, [...listed, ...others]);
+  const pick = (list: readonly ListedNomination[]) =>
+    list.flatMap(({ id }) => located.find(({ nomination }) => nomination.id === id) ?? []);
+  return {
+    units: units.map((unit, index) => {
+      const list = owned[index];
+      return {
+        unit,
+        officers: officers[index] ?? [],
+        dossiers: list && pick(list.items),
+        hasMore: list?.next !== undefined,
+      };
+    }),
+    people: holders.map(({ person, role, organisation }) => ({
+      contact: { name: person.name, phone: isDesk ? person.phone : undefined },
+      role: role.role,
+      organisation,
+      dossiers: pick(held.filter((_, index) => queues[index]?.seat === role).flat()),
+    })),
+    nominees: pick(others),
+    hasMore: hasMore || nominees.hasMore || held.some(({ length }) => length === maxLocatedPerList),
+  };
+}
+
+async function loadOfficers({ registry, clock }: SearchDeps, { id, joining }: Organisation) {
+  const seat = { role: "officer", organisationId: id } as const;
+  const holders = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
+  return holders.map(({ person }) => ({
+    name: person.name,
+    phone: person.phone ?? (joining?.personId === person.id ? joining.phone : undefined),
+  }));
+}
+
+export const handler = page({
+  name: "search-dossiers",
+  for: audiences.provinceManagers,
+  run: inject(dependencies, searchDossiers),
+});

@@ -1,0 +1,39 @@
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+
+export const searchMessages = defineMessages({
+  vi: {
+    title: "Tìm hồ sơ",
+    results: (text: string) => `Kết quả tìm “${text}”`,
+    problems: {
+      empty: "Xin ghi vào ô tìm kiếm một mã hồ sơ, ví dụ 26-0412, hoặc tên đơn vị, tên người.",
+      long: "Nội dung tìm quá dài. Xin chỉ ghi mã hồ sơ hoặc vài chữ cuối của tên.",
+      reference:
+        "Không có hồ sơ nào mang mã này trong những hồ sơ ông/bà được xem. Xin hỏi lại mã, hoặc tìm theo tên đơn vị.",
+    },
+    none: "Không thấy đơn vị, người hay hồ sơ đang xét nào có tên này. Xin thử vài chữ cuối của tên, ví dụ: Pô Kô.",
+    more: "Còn kết quả khác. Xin ghi tên đầy đủ hơn, hoặc tìm theo mã hồ sơ.",
+    inRegistry: "Tìm tên này trong danh bạ",
+    noOfficer: "Đơn vị chưa có cán bộ lập hồ sơ.",
+    dossiers: "Xem hồ sơ của đơn vị",
+    holds: (name: string) => `Hồ sơ đang ở chỗ ${name}`,
+    nominees: "Hồ sơ đang xét của đối tượng có tên này",
+  },
+  en: {
+    title: "Find a dossier",
+    results: (text) => `Results for “${text}”`,
+    problems: {
+      empty:
+        "Enter a reference such as 26-0412 in the search field, or the name of a unit or a person.",
+      long: "The search is too long. Enter only the reference, or the last words of the name.",
+      reference:
+        "None of the dossiers that you may open has this reference. Ask for it again, or search for the unit’s name.",
+    },
+    none: "No unit, person or open dossier has this name. Try the last words of the name, for example: Pô Kô.",
+    more: "There are more results. Enter more of the name, or search for the reference.",
+    inRegistry: "Search the registry for this name",
+    noOfficer: "The unit has no officer.",
+    dossiers: "See the unit’s dossiers",
+    holds: (name) => `Dossiers held by ${name}`,
+    nominees: "Open dossiers of a nominee with this name",
+  },
+});

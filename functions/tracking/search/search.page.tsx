@@ -1,0 +1,134 @@
+import type { Instant } from "../../../schemas/primitives.ts";
+import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { locatedMessages } from "../../nominations/list/located.messages.ts";
+import { type LocatedDossier, LocatedTable } from "../../nominations/list/located.page.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { PhoneLink } from "../../platform/components/phone-link.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { registryMessages } from "../../registry/registry.messages.ts";
+import { searchMessages } from "./search.messages.ts";
+
+type Contact = { readonly name: string; readonly phone: string | undefined };
+
+type UnitResult = {
+  readonly unit: Organisation;
+  readonly officers: readonly Contact[];
+  /** Undefined if they were not loaded. */
+  readonly dossiers: readonly LocatedDossier[] | undefined;
+  readonly hasMore?: boolean;
+};
+
+export type SearchResults = {
+  readonly units: readonly UnitResult[];
+  readonly people: readonly {
+    readonly contact: Contact;
+    readonly role: RoleName;
+    readonly organisation: Organisation;
+    readonly dossiers: readonly LocatedDossier[];
+  }[];
+  readonly nominees: readonly LocatedDossier[];
+  readonly hasMore: boolean;
+};
+
+type Props = {
+  readonly text: string;
+  readonly now: Instant;
+  readonly problem?: keyof typeof searchMessages.vi.problems;
+  readonly results?: SearchResults;
+};
+
+export const SearchPage = ({ text, now, problem, results }: Props) => {
+  const messages = searchMessages[usePageContext().language];
+  const title = problem === "empty" || problem === "long" ? messages.title : messages.results(text);
+  return (
+    <Layout title={title} width="board">
+      <PageHead title={title} lead={problem && messages.problems[problem]} />
+      {results && <Results {...results} text={text} now={now} />}
+    </Layout>
+  );
+};
+
+const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
+  const { language, viewer } = usePageContext();
+  const { units, people, nominees, hasMore, text, now } = props;
+  const messages = searchMessages[language];
+  const isEmpty = units.length + people.length + nominees.length === 0;
+  return (
+    <>
+      {isEmpty && <p class="empty">{messages.none}</p>}
+      {units.map((result) => (
+        <UnitSection {...result} now={now} />
+      ))}
+      {people.map(({ contact, role, organisation, dossiers }) => (
+        <section>
+          <h2>
+            {contact.name}, {organisation.name}
+          </h2>
+          <ContactLine {...contact} role={role} />
+          {dossiers.length > 0 && (
+            <LocatedTable caption={messages.holds(contact.name)} dossiers={dossiers} now={now} />
+          )}
+        </section>
+      ))}
+      {nominees.length > 0 && (
+        <section>
+          <h2>{messages.nominees}</h2>
+          <LocatedTable caption={messages.nominees} dossiers={nominees} now={now} />
+        </section>
+      )}
+      {hasMore && <p>{messages.more}</p>}
+      {(isEmpty || hasMore) && findDeskSeat(viewer) && (
+        <p>
+          <a href={`${routes.registry()}?q=${encodeURIComponent(text)}`}>{messages.inRegistry}</a>
+        </p>
+      )}
+    </>
+  );
+};
+
+const UnitSection = ({
+  unit,
+  officers,
+  dossiers,
+  hasMore = false,
+  now,
+}: UnitResult & Pick<Props, "now">) => {
+  const { language } = usePageContext();
+  const messages = searchMessages[language];
+  const href = routes.registryOrganisation(unit.id);
+  return (
+    <section>
+      <h2>
+        <a href={href}>{unit.name}</a>, {unit.province}
+      </h2>
+      {officers.length === 0 && <p class="muted">{messages.noOfficer}</p>}
+      {officers.map((officer) => (
+        <ContactLine {...officer} role="officer" />
+      ))}
+      {dossiers?.length === 0 && <p class="muted">{locatedMessages[language].none}</p>}
+      {dossiers?.[0] && <LocatedTable caption={unit.name} dossiers={dossiers} now={now} />}
+      {(!dossiers || hasMore) && (
+        <p>
+          <a href={`${href}#dossiers`}>
+            {hasMore ? locatedMessages[language].older : messages.dossiers}
+            <span class="hidden"> – {unit.name}</span>
+          </a>
+        </p>
+      )}
+    </section>
+  );
+};
+
+const ContactLine = ({ name, phone, role }: Contact & { readonly role: RoleName }) => (
+  <p>
+    <strong>{name}</strong> · {registryMessages[usePageContext().language].roleNames[role]}
+    {phone && (
+      <>
+        {" · "}
+        <PhoneLink phone={phone} />
+      </>
+    )}
+  </p>
+);
