@@ -23,7 +23,7 @@ export const blocMeetingMessages = defineMessages({
     title: "Kết quả cuộc họp",
     states: {
       draft: "Chưa gửi",
-      waiting: "Chờ Liên minh tỉnh xác nhận",
+      waiting: "Chờ xác nhận",
       confirming: "Đang ghi vào hồ sơ",
       confirmed: "Đã xác nhận",
     },
@@ -37,7 +37,7 @@ export const blocMeetingMessages = defineMessages({
     minutesLead: "Gửi bản quét hoặc ảnh chụp từng trang.",
     upload: "Gửi biên bản",
     remove: "Bỏ",
-    send: "Gửi Liên minh tỉnh xác nhận",
+    send: "Gửi để xác nhận",
     checked: "Tôi đã đối chiếu kết quả với biên bản",
     confirmLead:
       "Khi xác nhận, kết quả được ghi vào từng hồ sơ, các thành viên được báo, và không sửa được nữa.",
@@ -79,7 +79,7 @@ export const blocMeetingMessages = defineMessages({
     title: "Result of the meeting",
     states: {
       draft: "Not sent",
-      waiting: "Awaiting the province’s confirmation",
+      waiting: "Awaiting confirmation",
       confirming: "Being recorded",
       confirmed: "Confirmed",
     },

@@ -6,6 +6,7 @@ const days = seatRules.coolingOffDays;
 export const changedVoterMessages = defineMessages({
   vi: {
     title: `Thay đổi về người bỏ phiếu trong ${days} ngày trước phiên`,
+    count: (count: number) => `${count} thay đổi`,
     kinds: {
       address: "đổi địa chỉ thư",
       appointed: "nhận vai trò",
@@ -18,6 +19,7 @@ export const changedVoterMessages = defineMessages({
   },
   en: {
     title: `Changes to voters in the ${days} days before the session`,
+    count: (count) => (count === 1 ? "1 change" : `${count} changes`),
     kinds: {
       address: "email address changed",
       appointed: "appointed",

@@ -20,7 +20,7 @@ export const ChangedVoters = ({ voterChanges = [] }: Pick<Session, "voterChanges
   return (
     <Fold
       title={messages.title}
-      result={String(voterChanges.length)}
+      result={messages.count(voterChanges.length)}
       open={
         voterChanges.length <= maxUnfoldedChanges ||
         voterChanges.some(({ kind }) => kind === "address")

@@ -1,0 +1,28 @@
+import { afterEach, expect, it } from "vitest";
+import { nameStandIn } from "../../../../functions/registry/seats/stand-in/name-stand-in.ts";
+import { aBloc, blocFixture, type BlocFixture, range } from "../../../support/bloc-fixture.ts";
+import { agreeTo } from "../vote-fixture.ts";
+import { createOpinionFixture } from "./opinion-fixture.ts";
+
+let deps: BlocFixture;
+afterEach(() => deps.close());
+
+it("gives a bloc's second reading to the desk, not to the first reader's stand-in", async () => {
+  deps = await blocFixture({ blocs: [aBloc(1, range(1, 5), { leader: "lm-kon-tum" })] });
+  const opinions = createOpinionFixture(deps as never);
+  const term = { seat: "reviewer@lm-kon-tum", from: "10/10/2022", until: "20/10/2022" };
+  const person = { name: "A Thay", email: "thay@mau.example" };
+  await nameStandIn(deps, deps.request("lan", "/stand-in", { ...term, ...person }));
+  const standIn = (await deps.registry.findPersonByEmail(person.email))!;
+  await deps.nominate(1);
+  await deps.openVote("lan", [1]);
+  await opinions.uploadScan("can-bo-2", "y-kien.pdf");
+  const read = async (who: string) =>
+    (await opinions.submitReading(who, "can-bo-2", agreeTo(1))).status;
+
+  expect([await read("lan"), await read(standIn.id)]).toEqual([303, 409]);
+  const asked = deps.mails.filter(({ kind }) => kind === "opinion-to-compare");
+  expect(asked.map(({ to }) => to.personId)).toEqual(["desk"]);
+  expect(await read("desk")).toBe(303);
+  expect(await deps.ballotBoxes.findOpinion(deps.sessionId, 1, "can-bo-2")).toHaveProperty("ready");
+});
