@@ -27,20 +27,28 @@ async function open<Deps extends StoredFixture>(starting: Promise<Deps>): Promis
   return deps;
 }
 
-/** Sends a form while the indexes lag, and returns the page that its sender then gets. */
+/** Makes the indexes lag, and returns a visitor who runs use cases as routes and keeps cookies. */
+async function visitWithLag(deps: StoredFixture) {
+  await deps.holdIndexes();
+  let cookies: string[] = [];
+  return async (method: "GET" | "POST", run: () => Promise<Reply>) => {
+    const route = httpHandler({ name: "route", remembersWrites: true, run });
+    const response = await route(anHttpEvent(method, "/", { cookies }), lambdaContext);
+    expect(response.statusCode).toBe(method === "POST" ? 303 : 200);
+    if (response.cookies?.length) cookies = response.cookies.map((one) => one.split(";")[0]!);
+    return response;
+  };
+}
+
+/** Returns the page that a form's sender gets next. */
 async function showAfter(
   deps: StoredFixture,
   send: () => Promise<Reply>,
   show: () => Promise<Reply>,
-): Promise<string> {
-  await deps.holdIndexes();
-  const form = httpHandler({ name: "form", remembersWrites: true, run: send });
-  const { statusCode, cookies = [] } = await form(anHttpEvent("POST", "/"), lambdaContext);
-  expect(statusCode).toBe(303);
-  const event = anHttpEvent("GET", "/", { cookies: cookies.map((one) => one.split(";")[0]!) });
-  const page = await httpHandler({ name: "page", run: show })(event, lambdaContext);
-  expect(page.statusCode).toBe(200);
-  return page.body ?? "";
+): Promise<string | undefined> {
+  const visit = await visitWithLag(deps);
+  await visit("POST", send);
+  return (await visit("GET", show)).body;
 }
 
 const get = (who: string, query = "") =>
@@ -109,17 +117,17 @@ describe("the page after a redirect, while the indexes lag", () => {
     expect(page).toContain("Khối mới lập");
   });
 
-  it("no longer lists the review that was just answered", async () => {
+  it("is not a review that was just answered", async () => {
     const deps = await open(deskFixture());
-    await deps.nominate(1);
-    const task = "1 việc chờ ông/bà";
-    expect(String((await showHome(deps, get("lan"))).body)).toContain(task);
-    const request = aReviewRequest(deps.tokens("lan").at(-1) ?? "", { answer: "approve" });
-    const page = await showAfter(
-      deps,
-      () => reviewDossier(deps, request),
-      () => showHome(deps, get("lan")),
-    );
-    expect(page).not.toContain(task);
+    for (const number of [1, 2]) await deps.nominate(number);
+    const visit = await visitWithLag(deps);
+    const approve = async (number: number) => {
+      const request = aReviewRequest(deps.tokens("lan", number).at(-1)!, { answer: "approve" });
+      return (await visit("POST", () => reviewDossier(deps, request))).headers?.["location"];
+    };
+    expect(await approve(1)).toContain(`/${anId("n", 2)}/`);
+    expect(await approve(2)).not.toContain(anId("n", 1));
+    const home = await visit("GET", () => showHome(deps, get("lan")));
+    expect(home.body).toContain("Không có việc nào chờ ông/bà");
   });
 });

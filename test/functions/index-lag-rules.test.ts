@@ -178,6 +178,7 @@ describe("while the indexes lag", () => {
     ] as const) {
       const { path } = await sheets.upload(who, [{ ...row, name: "HTX Nam Yang", province }]);
       if (path !== "") await sheets.review(who, path, "Rà soát quý IV");
+      await deps.registrySheets.resumeImport(60);
     }
     await deps.releaseIndexes();
     expect((await deps.registry.searchUnits("Kon Tum", "2022-10-10", "nam yang")).total).toBe(1);

@@ -26,6 +26,8 @@ import { paperworkCases } from "./paperwork-cases.ts";
 /** Starts a host of its own on `code`, and plays one part of the rehearsal. */
 type Stage = (code: ExternalCode, coverage: Coverage) => Promise<void>;
 
+const env = { INDEX_LAG_MS: "1000" };
+
 const dayMs = 86_400_000;
 
 const assertVerifies = async (host: Host, record: string) => {
@@ -53,7 +55,7 @@ const playCases = async <Context>(
 
 /** The demo year, from the pledges to the verified decision. */
 const year: Stage = async (code) => {
-  await using host = await startSeasonHost({ code, clockStart: demoYearStartMs });
+  await using host = await startSeasonHost({ env, code, clockStart: demoYearStartMs });
   await host.invoke("WaitForRole", { seconds: 0.01 });
   const played = await playDemoYearWithoutIdleMonths(host);
   const query = { desk: demoUsers.desk, season: "co-thi-dua-2022", ...played };
@@ -74,7 +76,7 @@ const year: Stage = async (code) => {
 
 /** The browser tests' season, which has a record in every state. Its deadlines then pass. */
 const pages: Stage = async (code, coverage) => {
-  await using host = await startSeasonHost({ code });
+  await using host = await startSeasonHost({ env, code });
   using cleanup = new DisposableStack();
   cleanup.use(await registerWebhook(host.url));
   const season = await seedBrowserSeason(host);
@@ -90,7 +92,7 @@ const pages: Stage = async (code, coverage) => {
 
 /** A tie that the chair settles late, and a council with written opinions and a deputy. */
 const votes: Stage = async (code, coverage) => {
-  await using host = await startSeasonHost({ code });
+  await using host = await startSeasonHost({ env, code });
   const registry = join(import.meta.dirname, "../journeys/votes/council-of-fifteen.json");
   await host.invoke("LoadRegistry", JSON.parse(readFileSync(registry, "utf8")));
   const tie = await playTie(host);
@@ -110,14 +112,14 @@ const votes: Stage = async (code, coverage) => {
 
 /** Submissions, earlier awards and registry forms, whose records the shared season does not have. */
 const paperwork: Stage = async (code, coverage) => {
-  await using host = await startSeasonHost({ code });
+  await using host = await startSeasonHost({ env, code });
   await playCases(paperworkCases, host, coverage);
 };
 
 /** The first release's data, migrated by the deployed function. */
 const upgrade: Stage = async (code) => {
   await using folder = await unpackOldFolder("format-1-played");
-  const host = await startHost({ dataDir: folder.data, port: 0, env: {}, code });
+  const host = await startHost({ dataDir: folder.data, port: 0, env, code });
   try {
     await assertVerifies(host, "01/2022");
   } finally {

@@ -107,7 +107,12 @@ export async function findLastActivityDay(
       listSessionsOpenedSince(sessions, id, since),
     )
   ).flat();
-  const found = await mapInBatches(recent, ({ id }) => sessions.find(id));
+  // The seasons' lists lag, and a session that they still miss is unfinished.
+  const open = (await sessions.listUnfinished("national")).filter(
+    ({ opensAt }) => toLocalDate(opensAt) >= since,
+  );
+  const sessionIds = new Set([...recent, ...open].map(({ id }) => id));
+  const found = await mapInBatches([...sessionIds], sessions.find);
   const votes = found.flatMap((session) =>
     session?.electorate.some(({ organisationId }) => ids.includes(organisationId))
       ? [toLocalDate(session.opensAt)]

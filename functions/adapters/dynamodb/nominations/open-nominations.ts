@@ -114,7 +114,7 @@ export const createOpenNominationMethods = (
     for (;;) {
       const part = await listOpenAfter(
         table,
-        { schema: Nomination, partitions: sweptPartitions },
+        { schema: Nomination, partitions: sweptPartitions, isRechecked: true },
         position,
         sweepBatchSize,
       );
@@ -149,7 +149,7 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
     schema,
     partitions = indexPartitions.dueOfNominations(),
     ...queryOptions
-  }: Pick<IndexQuery, "hasAttribute" | "limit" | "projection"> & {
+  }: Pick<IndexQuery, "hasAttribute" | "isRechecked" | "limit" | "projection"> & {
     readonly schema: Schema;
     readonly partitions?: readonly string[];
   },
