@@ -281,7 +281,6 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       index: "byQueue",
       partition: indexPartitions.queueOfStage(seasonId, stage, clusterId),
       projection: listedNominationAttributes(),
-      isRechecked: true,
       ...paging,
     }),
   ...createOpenNominationMethods(table),
