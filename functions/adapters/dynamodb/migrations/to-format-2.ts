@@ -20,7 +20,7 @@ import type { Clock } from "../../../ports/system.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { signedFields } from "../messaging/dynamo-links.ts";
 import { buildChainHeadWrite } from "../nominations/dynamo-pending-heads.ts";
-import { buildIndexKeys } from "../nominations/dynamo-nominations.ts";
+import { buildIndexKeys } from "../nominations/index-keys.ts";
 import { BodySessionsRow } from "../session-items.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import type { RecordSigning } from "../../s3/s3-locked-marks.ts";

@@ -10,20 +10,13 @@ import {
 } from "../../../../schemas/nominations/nomination.ts";
 import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { chainEvents } from "../../../../schemas/values/audit-chain.ts";
-import { awaitsVote } from "../../../../schemas/rules/registry/cluster.rules.ts";
 import { hashNominationRecords } from "../../../../schemas/rules/record-hashes.rules.ts";
 import { summariseHistory } from "../../../../schemas/rules/history-summary.rules.ts";
 import { QueuedReview } from "../../../../schemas/work/queued-review.ts";
-import { awaitsDispatch, isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
 import { isNationalAward } from "../../../../schemas/catalogue/awards.ts";
 import type { NominationChange, NominationStore } from "../../../ports/nominations/nominations.ts";
-import {
-  awaitedSeat,
-  buildAppraisalKeys,
-  buildOpenReviewMark,
-  buildQueueSortKey,
-  draftPartition,
-} from "../desk/task-keys.ts";
+import { buildAppraisalKeys, buildOpenReviewMark } from "../desk/task-keys.ts";
+import { buildIndexKeys } from "./index-keys.ts";
 import { createDossierRowMethods } from "./dossier-rows.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
@@ -32,7 +25,7 @@ import { buildClaimWrite } from "../indexes/claims.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { createListCreatedSince, createListByOwner } from "./owner-nominations.ts";
-import { createOpenNominationMethods, buildDueSortKey } from "./open-nominations.ts";
+import { createOpenNominationMethods } from "./open-nominations.ts";
 import {
   buildObjectionWrite,
   createPublicationMethods,
@@ -46,44 +39,6 @@ import { buildRequestCountWrite, createCouncilRequestMethods } from "./council-r
 import { allocateReference, findByReference, restoreReference } from "./references.ts";
 
 const pageSize = 50;
-
-/**
- * Builds a nomination's index keys: always by owner, and by holder, stage queue and due date while
- * it is open. One that awaits its submission is queued with its holder's votes, not the reviews.
- */
-export const buildIndexKeys = (nomination: Nomination) => ({
-  placePK: indexPartitions.placeOfOwner(nomination.ownerId),
-  placeSK: `${nomination.createdAt}#${nomination.id}`,
-  ...(nomination.state !== "closed" &&
-    nomination.holder && {
-      holderPK: indexPartitions.holderOfSeat(
-        awaitedSeat(nomination, nomination.holder),
-        awaitsVote(nomination) || awaitsDispatch(nomination),
-      ),
-      holderSK: buildQueueSortKey(nomination, nomination.holder),
-      duePK: isProvincial(nomination)
-        ? indexPartitions.dueOf("PROVINCIAL-NOMINATIONS")
-        : indexPartitions.dueOfNomination(nomination.id),
-      dueSK: buildDueSortKey(nomination),
-    }),
-  ...(nomination.state === "draft" && {
-    holderPK: draftPartition(nomination),
-    holderSK: `${nomination.createdAt}#${nomination.id}`,
-  }),
-  ...((nomination.state === "in-stage" || nomination.state === "draft") && {
-    queuePK: getQueuePartition(nomination),
-    queueSK: `${nomination.since}#${nomination.id}`,
-  }),
-});
-
-const getQueuePartition = ({ seasonId, state, route, current, clusterId }: Nomination): string => {
-  const stage = state === "draft" ? state : (route[current]?.name ?? "draft");
-  return indexPartitions.queueOfStage(
-    seasonId,
-    stage,
-    stage === "cluster-vote" ? clusterId : undefined,
-  );
-};
 
 const buildStageWrite = (stage: StageRecord): TableWrite => ({
   put: {
