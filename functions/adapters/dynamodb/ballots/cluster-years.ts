@@ -9,7 +9,7 @@ const Row = z.object({ seasonIds: z.array(Slug), version: PositiveInt });
 
 const rowKey = (clusterId: string, year: number): ItemKey => ({
   PK: `CLUSTER-YEAR#${clusterId}`,
-  SK: `OPENED#${year}`,
+  SK: `YEAR#${year}`,
 });
 
 export async function findClusterYear(

@@ -72,7 +72,7 @@ it("offers the flags once when two seasons open a vote at the same moment", asyn
 it("counts a vote that was opened in data format 5", async () => {
   await deps.openVote("can-bo-1", range(1, 3));
   const table = dynamoWorkTable(localConfig.tables.work);
-  await table.write([{ remove: { PK: `CLUSTER-YEAR#${bloc.id}`, SK: "OPENED#2022" } }]);
+  await table.write([{ remove: { PK: `CLUSTER-YEAR#${bloc.id}`, SK: "YEAR#2022" } }]);
   const loadFlags = async () =>
     (await loadMeetingChoices(deps, { season: second, bloc })).places.flags;
   expect(await loadFlags()).toBe(2);
