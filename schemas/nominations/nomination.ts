@@ -3,7 +3,6 @@ import { historySummaryFields } from "./event.ts";
 import { Freeze } from "./freeze.ts";
 import {
   Digest,
-  Email,
   Id,
   Instant,
   StoredLine,
@@ -27,6 +26,7 @@ import {
 import { Merit } from "./merit.ts";
 import { GrantorAnswer, SubmissionReference } from "../submissions/submission-reference.ts";
 import { WaitHistory } from "../values/wait.ts";
+import { UnitHead } from "./unit-head.ts";
 
 /** The unit or individual proposed for an award. `position` is an individual's job title. */
 export const Nominee = z.object({
@@ -52,21 +52,6 @@ export const NominationDetails = z.object({
   earlierAwards: StoredProse.pipe(z.string().max(4000)),
 });
 export type NominationDetails = z.infer<typeof NominationDetails>;
-
-/**
- * The head of a unit, who confirms its documents through an emailed link and needs no account.
- * `askedBy` requested the confirmation.
- */
-const UnitHead = z.object({
-  name: z.string().min(1).max(120),
-  email: Email,
-  askedBy: z.string(),
-  /** Why the head sent the documents back instead of confirming them. */
-  returned: z.string().optional(),
-  /** The head has confirmed or sent back. Changing the text afterwards requires a new confirmation. */
-  answered: z.literal(true).optional(),
-});
-type UnitHead = z.infer<typeof UnitHead>;
 
 /** How a cluster voted for a nominee that it chose. Never stored if the counts are secret. */
 export const ClusterVotes = z.object({ agree: NonNegativeInt, basis: NonNegativeInt });

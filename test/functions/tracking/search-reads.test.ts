@@ -1,0 +1,39 @@
+// @module-tag full
+import { it, onTestFinished } from "vitest";
+import { searchDossiers } from "../../../functions/tracking/search/search-dossiers.ts";
+import { deskSeat } from "../../../schemas/work/obligation.ts";
+import { aSignedInRequest } from "../../support/a-request.ts";
+import { deskFixture } from "../../support/desk-fixture.ts";
+import { expectFewReads } from "../../support/read-budget.ts";
+import { inProcessReadMeter } from "../../support/read-meter.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
+import { realStores } from "../../support/stored-fixture.ts";
+
+it("searches within the read budget, however many nominations are stored", async () => {
+  const meter = inProcessReadMeter();
+  const deps = await deskFixture(undefined, meter.through);
+  onTestFinished(() => deps.close());
+  await deps.nominate(1);
+  await deps.nominate(2, {
+    route: [{ name: "council-vote", secondsToAnswer: 1 }],
+    holder: deskSeat,
+  });
+  await deps.nominate(3, { route: [{ name: "cluster-vote", secondsToAnswer: 1 }] });
+
+  const stores = { ...deps, ...realStores(deps.clock) };
+  const searches = ["admin", "lan"].flatMap((who) =>
+    [
+      "htx po ko",
+      "y hoa",
+      "y lan",
+      "nguyen thi so",
+      "kon tum",
+      "khong co ai ten nay",
+      "22-9999",
+    ].map((q) => {
+      const request = aSignedInRequest(signedInAs(who), { query: new URLSearchParams({ q }) });
+      return [`${who}: ${q}`, () => searchDossiers(stores, request)] as const;
+    }),
+  );
+  await expectFewReads(deps, meter, Object.fromEntries(searches));
+});
