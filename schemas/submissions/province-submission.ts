@@ -77,6 +77,8 @@ export const ProvinceSubmission = z.object({
   number: PositiveInt,
   date: LocalDate,
   signer: z.object({ name: NonEmptyString, signsAs: z.enum(["own", "deputy", "acting"]) }),
+  /** How a decision cites the alliance's own rules on awards (`Quy chế`), without `Căn cứ`. */
+  statute: NonEmptyString.optional(),
   entries: z.array(SubmissionEntry).min(1),
   /** How many entries have an answer. No hash covers it. */
   answeredEntries: NonNegativeInt.optional(),

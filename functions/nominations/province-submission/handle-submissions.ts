@@ -22,6 +22,7 @@ export const submissionProviders = [
   providers.publicUrl,
   providers.readTable,
   providers.registry,
+  providers.sessions,
   providers.submissions,
 ];
 

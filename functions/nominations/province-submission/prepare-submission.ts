@@ -16,24 +16,21 @@ import { nameCharacters } from "../../../schemas/values/printable.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
-import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
 import { getSubmissionKind } from "./province-submission.rules.ts";
 import { drawAndStore, type DrawDeps } from "./draw/draw-and-store.ts";
 import { getDefaultAddressee } from "./draw/submission-document.rules.ts";
 import { type AwaitingGroup, SubmissionsPage } from "./prepare-submission.page.tsx";
 import { listOwnSubmissions, type SenderRequest } from "./sender.ts";
-import { prepareForm } from "./submission-forms.rules.ts";
+import { findLatestStatute, prepareForm } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
-
-type PrepareDeps = DrawDeps & Pick<Deps, "nominations">;
 
 /**
  * Lists a sender's submissions with the form for the dossiers that have none, and on POST draws one.
  * `?alliance=`, `?season=` and `?kind=` choose the dossiers if there are several groups, and `?after=`
  * the page if more wait than one submission can list.
  */
-export async function prepareSubmission(deps: PrepareDeps, request: SenderRequest): Promise<Reply> {
+export async function prepareSubmission(deps: DrawDeps, request: SenderRequest): Promise<Reply> {
   const { pageContext, query, backUrl } = request;
   const { language } = pageContext;
   const overview = await loadOverview(deps, request);
@@ -53,7 +50,12 @@ export async function prepareSubmission(deps: PrepareDeps, request: SenderReques
 
   const { alliance, season, kind, awaiting, drafts } = group;
   const today = toLocalDate(deps.clock.now());
-  const definition = prepareForm(language, awaiting, today, { kind, allianceId: alliance.id });
+  const statute = findLatestStatute(group.existing, alliance.id);
+  const definition = prepareForm(language, awaiting, today, {
+    kind,
+    allianceId: alliance.id,
+    statute,
+  });
   const draft =
     drafts.find(({ id }) => id === query.get("draft")) ??
     (kind === "proposal" ? undefined : drafts.find((one) => one.allianceId === alliance.id));
@@ -68,6 +70,7 @@ export async function prepareSubmission(deps: PrepareDeps, request: SenderReques
       date: today,
       signer: signer?.name,
       signsAs: signer?.signsAs ?? "own",
+      statute,
       listed: awaiting.map(({ id }) => id).filter((id) => !isInOtherDraft(id)),
     },
     render: (form) => SubmissionsPage({ ...props, preparing: { group, form } }),
@@ -98,7 +101,7 @@ const isUndrawn = ({ drafts }: AwaitingGroup): boolean => drafts.length === 0;
 /** The form for a list is offered for this many of a province's latest seasons. */
 const maxListSeasons = 3;
 
-const loadOverview = async (deps: PrepareDeps, request: SenderRequest) => {
+const loadOverview = async (deps: DrawDeps, request: SenderRequest) => {
   const ids = [...new Set(request.seats.map(({ organisationId }) => organisationId))];
   const [alliances, nationalSeasons] = await Promise.all([
     deps.registry.findOrganisations(ids),
@@ -128,7 +131,7 @@ const loadOverview = async (deps: PrepareDeps, request: SenderRequest) => {
 
 /** A submission is drawn from the nominations themselves, because the list may lag behind them. */
 async function loadUnsubmitted(
-  { nominations, submissions }: PrepareDeps,
+  { nominations, submissions }: DrawDeps,
   allianceId: string,
   { method, query, form }: SenderRequest,
 ): Promise<Page<UnsubmittedNomination>> {

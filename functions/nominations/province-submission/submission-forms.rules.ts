@@ -13,9 +13,20 @@ import { getSubmissionMessages, type SubmissionMessages } from "./submission.mes
 import { findUnprintableTexts } from "../../../schemas/values/printable.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
-type Paper = Pick<ProvinceSubmission, "kind"> & { readonly allianceId?: string };
+type Paper = Pick<ProvinceSubmission, "kind"> & {
+  readonly allianceId?: string;
+  /** What the alliance's latest decision cites. */
+  readonly statute?: string | undefined;
+};
 
-/** The number, date and signer, which every paper has. */
+/** Returns the rules that an alliance last cited. A merged alliance's do not bind its successor. */
+export const findLatestStatute = (
+  newestFirst: readonly ProvinceSubmission[],
+  allianceId: string,
+): string | undefined =>
+  newestFirst.find((one) => one.kind === "decision" && one.allianceId === allianceId)?.statute;
+
+/** The number, date and signer, which every paper has, and the rules that a decision cites. */
 export function headingFields(language: Language, today: LocalDate, paper: Paper) {
   const messages = getSubmissionMessages(language, paper.kind).prepare;
   const number = field.number({
@@ -44,7 +55,25 @@ export function headingFields(language: Language, today: LocalDate, paper: Paper
         label: messages.capacities[value],
       })),
     }),
+    statute: field.when(
+      paper.kind === "decision",
+      field.ifAbsent(
+        paper.statute,
+        field.refine(
+          field.optional(
+            field.line({ label: messages.statute, hint: messages.statuteHint, maxChars: 300 }),
+          ),
+          (text = "") => ({ value: trimCitation(text) }),
+        ),
+      ),
+    ),
   };
+}
+
+/** The decision adds the opening words and the punctuation, which a clerk may have copied too. */
+function trimCitation(text: string): string | undefined {
+  const citation = text.replace(/^căn cứ(?: vào)?:?(?: |$)/iu, "").replace(/[\s.;,]+$/u, "");
+  return citation === "" ? undefined : citation;
 }
 
 /** The form from which a submission is drawn for some of the `awaiting` nominations. */

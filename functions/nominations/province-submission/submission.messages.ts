@@ -43,6 +43,9 @@ const submissionMessages = defineMessages({
         deputy: "Phó Chủ tịch, ký thay Chủ tịch",
         acting: "Quyền Chủ tịch",
       },
+      statute: "Quy chế thi đua, khen thưởng của Liên minh",
+      statuteHint:
+        "In ở phần căn cứ, và được điền sẵn cho các quyết định sau. Ví dụ: Quyết định số 15/QĐ-LMHTX ngày 05 tháng 3 năm 2024 của Chủ tịch Liên minh ban hành Quy chế thi đua, khen thưởng",
       list: "Danh sách kèm theo",
       listHint: "Các hồ sơ đã được chọn sẵn. Bỏ chọn hồ sơ chưa muốn trình.",
       listError: "Xin xem lại danh sách: cần ít nhất một hồ sơ còn đang chờ tờ trình",
@@ -148,6 +151,9 @@ const submissionMessages = defineMessages({
         deputy: "Vice chairman, for the chairman",
         acting: "Acting chairman",
       },
+      statute: "The alliance’s own rules on awards",
+      statuteHint:
+        "Printed among the legal bases, and filled in for later decisions. For example: Quyết định số 15/QĐ-LMHTX ngày 05 tháng 3 năm 2024 của Chủ tịch Liên minh ban hành Quy chế thi đua, khen thưởng",
       list: "Attached list",
       listHint: "The dossiers are already ticked. Untick any that you do not want to submit yet.",
       listError: "Check the list: it needs at least one dossier that still awaits a submission",

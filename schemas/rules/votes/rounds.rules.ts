@@ -145,3 +145,7 @@ export const sessionDisplayState = (
   { state, opensAt, round }: Pick<SessionSummary, "state" | "opensAt" | "round">,
   now: Instant,
 ): SessionDisplayState => (state === "open" && round === 1 && opensAt > now ? "called" : state);
+
+/** Returns the time of the last event that a session's minutes cover. It is their date. */
+export const sessionEndTime = ({ results, closesAt, chairDecision, chairWait }: Session): Instant =>
+  chairDecision?.at ?? chairWait?.lapsed ?? results.at(-1)?.countedAt ?? closesAt;

@@ -9,7 +9,7 @@ import { htmlReply, type Reply, seeOther, xlsxReply } from "../../../platform/re
 import type { Deps } from "../../../ports/deps.ts";
 import { drawAndStore, type DrawDeps } from "../draw/draw-and-store.ts";
 import { listOwnSubmissions, type SenderRequest } from "../sender.ts";
-import { headingFields } from "../submission-forms.rules.ts";
+import { findLatestStatute, headingFields } from "../submission-forms.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
 import { checkListRows, createUnitFinder } from "./check-list.rules.ts";
 import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
@@ -37,9 +37,10 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
     return xlsxReply(await deps.makeWorkbook(buildListTemplate()), listSheetText.fileName);
   const messages = commendationMessages[language];
   const today = toLocalDate(deps.clock.now());
+  const statute = findLatestStatute(existing, alliance.id);
   const definition = defineForm(
     language,
-    headingFields(language, today, { kind: "decision" }),
+    headingFields(language, today, { kind: "decision", statute }),
     ({ date = today }) => ({
       date: date < `${season.year}-01-01` && messages.dateTooEarly(season.year),
     }),
@@ -55,6 +56,7 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
       date: today,
       signer: signer?.name,
       signsAs: signer?.signsAs ?? "own",
+      statute,
     });
     const source = draft?.listSource;
     const stored = source && (await deps.files.download(source.key, source.versionId));

@@ -32,7 +32,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   readonly decision: DecisionDocument;
   readonly certificates: PrintedCertificates;
 } {
-  const { alliance, season, nominations, number, date, register } = facts;
+  const { alliance, season, nominations, number, date, register, statute } = facts;
   const issuer = formatIssuerName(alliance.name);
   const decidedBy = `Chủ tịch ${issuer}`;
   const shared = {
@@ -65,6 +65,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
       bases: [
         ...stateLegalBases(date, register),
         `Căn cứ Điều lệ ${issuer}`,
+        ...(statute === undefined ? [] : [`Căn cứ ${statute}`]),
         `Theo đề nghị của Hội đồng Thi đua - Khen thưởng ${issuer}`,
       ],
       articles: [

@@ -20,6 +20,7 @@ import { citeSubmission } from "../province-submission.rules.ts";
 import { loadAwardsByUnit } from "../../eligibility/past-awards.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";
+import { loadBlocRankings } from "./load-bloc-rankings.ts";
 import { markRepeatedNames } from "./repeated-names.rules.ts";
 import {
   buildSubmissionDocument,
@@ -35,11 +36,16 @@ export type DrawDeps = Pick<
   | "drawSubmission"
   | "files"
   | "hasher"
+  | "nominations"
   | "registry"
+  | "sessions"
   | "submissions"
 >;
 
-type DrawInput = Pick<ProvinceSubmission, "addressee" | "date" | "kind" | "number" | "signer"> & {
+type DrawInput = Pick<
+  ProvinceSubmission,
+  "addressee" | "date" | "kind" | "number" | "signer" | "statute"
+> & {
   readonly alliance: Organisation;
   readonly season: Season;
   readonly listed: readonly (Listed &
@@ -61,7 +67,7 @@ type DrawResult =
  */
 export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<DrawResult> {
   const { submissions, hasher, registry } = deps;
-  const { alliance, season, listed, listText, kind, addressee, number, date } = input;
+  const { alliance, season, listed, listText, kind, addressee, number, date, statute } = input;
   if (await submissions.isNumberTaken({ allianceId: alliance.id, kind, date, number }))
     return { outcome: "number-taken" };
   const signer = { ...input.signer, name: withoutAcademicTitles(input.signer.name) };
@@ -72,9 +78,14 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     ),
   );
   const ofSeason = existing.filter((one) => one.seasonId === season.id && one.kind === kind);
-  const [organisations, legalChanges] = await Promise.all([
+  const [organisations, legalChanges, rankings] = await Promise.all([
     registry.findOrganisations([...new Set(listed.map(({ nominee }) => nominee.organisationId))]),
     registry.listLegalChanges(),
+    loadBlocRankings(
+      deps,
+      season,
+      listed.flatMap(({ id, blocResult }) => (blocResult && id) ?? []),
+    ),
   ]);
   const facts = {
     alliance,
@@ -84,7 +95,8 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     date,
     signer,
     organisations,
-    nominations: listed,
+    statute,
+    nominations: listed.map((one) => ({ ...one, ranking: rankings.get(one.id ?? "") })),
     earlier: ofSeason
       .filter((one) => one.issue && one.allianceId === alliance.id && one.addressee === addressee)
       .toReversed()
@@ -142,6 +154,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
       number,
       date,
       signer,
+      ...(statute !== undefined && { statute }),
       entries,
       contentHash,
       ...files,

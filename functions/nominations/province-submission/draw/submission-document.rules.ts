@@ -6,11 +6,12 @@ import { nationalAllianceId } from "../../../../schemas/catalogue/national-allia
 import type { SubmissionDocument } from "../../../../schemas/documents/submission-document.ts";
 import type { LegalRegister } from "../../../../schemas/law/legal-register.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Id, LocalDate } from "../../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../../schemas/registry/registry.ts";
 import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
 import type { SubmissionCitation } from "../../../../schemas/submissions/submission-reference.ts";
-import { formatOfficialDate } from "../../../../schemas/values/dates.ts";
-import { compareNominees } from "../../../../schemas/values/name-order.ts";
+import { formatOfficialDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { compareNominees, compareUnitNames } from "../../../../schemas/values/name-order.ts";
 import { formatSubmissionNumber, getSubmissionCode } from "../province-submission.rules.ts";
 import {
   formatSubmissionCitation,
@@ -26,14 +27,27 @@ import {
 import { letterMessages } from "../../letters/letter.messages.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 
+/** A nominee's place in its bloc, and the minutes that record it. */
+export type BlocRanking = {
+  /** The session or meeting. */
+  readonly voteId: Id;
+  readonly bloc: string;
+  readonly date: LocalDate;
+  readonly rank: number;
+  /** The rank in the minutes, if a later withdrawal has changed it. */
+  readonly minutedRank?: number | undefined;
+};
+
 /** `award` is the one that is proposed. */
-export type Listed = Pick<Nomination, "award" | "merit" | "nominee">;
+export type Listed = Pick<Nomination, "award" | "merit" | "nominee"> & {
+  readonly ranking?: BlocRanking | undefined;
+};
 
 type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string };
 
 export type SubmissionFacts = Pick<
   ProvinceSubmission,
-  "addressee" | "date" | "number" | "signer"
+  "addressee" | "date" | "number" | "signer" | "statute"
 > & {
   readonly alliance: Alliance;
   readonly season: Pick<Season, "kind" | "year">;
@@ -111,6 +125,7 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
       `${isPassedOn ? "trình cấp có thẩm quyền " : ""}${grant} cho ${formatAwardeeCount(listed)}`,
   );
   const opening = `${issuer} đã thẩm định hồ sơ và kính trình ${addressee} xem xét`;
+  const minutes = citeBlocMinutes(nominations);
   const citeLaws = facts.addressee === undefined ? standardLegalBases : stateLegalBases;
   return {
     ...buildLetterhead(facts),
@@ -119,7 +134,7 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
     date,
     subject: `Về việc ${asks} ${matter}`,
     address: letterMessages.address(addressee),
-    bases: citeLaws(date, register),
+    bases: [...citeLaws(date, register), ...minutes],
     paragraphs: [
       ...(earlier.length > 0
         ? [
@@ -134,7 +149,7 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
         : [
             `${opening}${first?.isPassedOn ? "," : ""} ${requests.join()} (có danh sách kèm theo).`,
           ]),
-      `Hồ sơ kèm theo gồm báo cáo thành tích và các tài liệu có liên quan của từng ${formatAwardeeKinds(nominations)}. ${issuer} chịu trách nhiệm về kết quả thẩm định.`,
+      `Hồ sơ kèm theo gồm ${minutes.length > 0 ? "biên bản bình xét của khối thi đua, " : ""}báo cáo thành tích và các tài liệu có liên quan của từng ${formatAwardeeKinds(nominations)}. ${issuer} chịu trách nhiệm về kết quả thẩm định.`,
       `Kính trình ${addressee} xem xét, quyết định.`,
     ],
     recipients: [letterMessages.asAddressed, letterMessages.file],
@@ -145,12 +160,35 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
         heading: `${second ? `${index + 1}. ` : ""}Đề nghị ${grant}`,
         rows: listed
           .toSorted((a, b) => compareNominees(a.nominee, b.nominee))
-          .map((nomination) => buildRow(nomination, facts))
-          .map((row) => ({ ...row, unit: upperFirst(row.unit) })),
+          .map((nomination) => {
+            const { name, unit, merit } = buildRow(nomination, facts);
+            return { name, unit: upperFirst(unit), merit: withRanking(merit, nomination) };
+          }),
       })),
     },
   };
 };
+
+/** Leading a bloc is the condition for a flag, and its minutes belong to the dossier (Law of 2022, Articles 26 and 84). */
+const citeBlocMinutes = (nominations: readonly Listed[]): string[] => [
+  ...new Set(
+    nominations
+      .flatMap(({ ranking }) => ranking ?? [])
+      .toSorted((a, b) => compareUnitNames(a.bloc, b.bloc) || a.date.localeCompare(b.date))
+      .map(({ bloc, date }) => `Căn cứ Biên bản bình xét ${formatOfficialDate(date)} của ${bloc}`),
+  ),
+];
+
+function withRanking(merit: string, { ranking }: Listed): string {
+  if (!ranking) return merit;
+  const { bloc, date, rank, minutedRank } = ranking;
+  const minutes = `Biên bản ngày ${formatShortDate(date)}`;
+  const source =
+    minutedRank === undefined
+      ? minutes
+      : `${minutes} xếp thứ ${minutedRank}; đơn vị xếp trên đã rút hồ sơ`;
+  return `${merit}. Xếp thứ ${rank} trong ${bloc} (${source})`;
+}
 
 export const upperFirst = (text: string): string =>
   text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);

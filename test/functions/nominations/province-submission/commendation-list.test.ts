@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import {
   checkListRows,
   createUnitFinder,
@@ -178,4 +178,22 @@ it("warns of a name that another decision of the year has, but not of the draft 
   const { text } = await draw("8", "Lê Bảy; HTX Pô Kô; Thủ kho\nlê an; HTX Pô Kô; Kế toán");
   expect(text.toLowerCase()).toContain(`lê an: ${warning}`.toLowerCase());
   expect(text).not.toContain(`Lê Bảy: ${warning}`);
+});
+
+it("cites the alliance's own rules, which are entered once", async () => {
+  const statute = "Quyết định số 15/QĐ-LMHTX ngày 05 tháng 3 năm 2021 ban hành Quy chế thi đua";
+  const address = `?commend=${aProvincialSeason().id}`;
+  const drawn = vi.spyOn(deps, "drawDecision");
+  const drawBases = async (number: string, more: Record<string, string>) => {
+    deps.setNow(`2022-10-${number}T03:00:00.000Z`);
+    const heading = { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own" };
+    await deps.request("lan", address, { fields: { ...heading, lines: "HTX Pô Kô", ...more } });
+    return drawn.mock.lastCall![0].bases;
+  };
+  expect((await drawBases("21", { statute: `Căn cứ ${statute};` })).at(-2)).toBe(
+    `Căn cứ ${statute}`,
+  );
+  expect(String((await deps.request("lan", address)).body)).toContain(`value="${statute}"`);
+  expect(await drawBases("22", {})).toContain(`Căn cứ ${statute}`);
+  expect((await drawBases("23", { statute: "" })).join()).not.toContain("Quy chế");
 });

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { proceduralLegalBases } from "../../../../functions/nominations/letters/bases.rules.ts";
+import type { BlocRanking } from "../../../../functions/nominations/province-submission/draw/submission-document.rules.ts";
 import { longLine } from "../../../../schemas/documents/document.ts";
 import { aSubmissionDocument } from "../../../support/a-submission.ts";
 
@@ -49,4 +50,24 @@ it("fits into a decision that cites every province", () => {
   );
   expect(lines.filter((line) => !longLine.safeParse(line).success)).toEqual([]);
   expect(lines.join().match(/Tờ trình số/gu)).toHaveLength(63);
+});
+
+it("names the bloc, the rank and the minutes of each unit that a bloc ranked", () => {
+  const ranked = (name: string, ranking: Pick<BlocRanking, "minutedRank" | "rank">) =>
+    ({
+      award: "FLAG_PROVINCE",
+      nominee: { kind: "collective", name, organisationId: "huong-sen" },
+      merit: "Tăng doanh thu",
+      ranking: { voteId: "m-1", bloc: "Khối thi đua số 1", date: "2026-01-09", ...ranking },
+    }) as const;
+  const { bases, appendix } = aSubmissionDocument({
+    nominations: [ranked("HTX An", { rank: 1 }), ranked("HTX Bình", { rank: 2, minutedRank: 3 })],
+  });
+  expect(bases.filter((basis) => basis.includes("Biên bản"))).toEqual([
+    "Căn cứ Biên bản bình xét ngày 09 tháng 01 năm 2026 của Khối thi đua số 1",
+  ]);
+  expect(appendix.sections[0]?.rows.map(({ merit }) => merit)).toEqual([
+    "Tăng doanh thu. Xếp thứ 1 trong Khối thi đua số 1 (Biên bản ngày 09/01/2026)",
+    "Tăng doanh thu. Xếp thứ 2 trong Khối thi đua số 1 (Biên bản ngày 09/01/2026 xếp thứ 3; đơn vị xếp trên đã rút hồ sơ)",
+  ]);
 });

@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-nomination.ts";
 import { loadUploadDestination } from "../../../../functions/nominations/documents/upload-destination.ts";
+import { loadBlocRankings } from "../../../../functions/nominations/province-submission/draw/load-bloc-rankings.ts";
 import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerMeeting } from "../../../../functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "../../../../functions/votes/bloc-meeting/record-meeting.ts";
@@ -108,6 +109,9 @@ it("counts a meeting's result once the reviewer confirms it, and tells the membe
     award: "FLAG_PROVINCE",
     meetingId: id,
   });
+  expect([...(await loadBlocRankings(deps, blocSeason, [anId("n", 2), anId("n", 3)]))]).toEqual([
+    [anId("n", 2), { voteId: id, bloc: "Khối thi đua số 1", date: "2022-10-08", rank: 1 }],
+  ]);
   expect((await deps.nominations.findStage(anId("n", 3), 1))?.answer?.outcome).toBe("not-chosen");
   expect(
     deps.mails

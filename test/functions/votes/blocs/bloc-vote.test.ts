@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { listVisibleSessions } from "../../../../functions/votes/session/find-session.ts";
-import { loadBlocMinutes } from "../../../../functions/votes/minutes/bloc-minutes.ts";
+import { loadBlocRankings } from "../../../../functions/nominations/province-submission/draw/load-bloc-rankings.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
 import { openSessionRoute } from "../../../../functions/votes/session/open/open-session.ts";
 import { handOverSeatInSessions } from "../../../../functions/votes/seats/hand-over-seats.ts";
@@ -87,9 +87,9 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
     parsePage(await showSession(deps, sessionRequest("can-bo-12"))).text,
   ];
   expect(told.join(" ")).not.toMatch(/cụm|cùng tỉnh|Hợp tác xã Việt Nam|Ban Tổ chức/iu);
-  expect(
-    await loadBlocMinutes(deps, await Promise.all(nominees.map(deps.findNomination))),
-  ).toHaveLength(1);
+  expect([...(await loadBlocRankings(deps, { year: 2022 }, [anId("n", 3)])).values()]).toEqual([
+    { voteId: deps.sessionId, bloc: "Khối thi đua số 1", date: minutes.date, rank: 3 },
+  ]);
 
   expect(await deps.reportSums.listComparedSessions(2022, 10)).toEqual([]);
   expect(

@@ -1,0 +1,47 @@
+import type { Id } from "../../../../schemas/primitives.ts";
+import type { Season } from "../../../../schemas/registry/registry.ts";
+import { sessionEndTime } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { NotFound } from "../../../platform/pure/errors.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import type { BlocRanking } from "./submission-document.rules.ts";
+
+type RankingDeps = Pick<Deps, "nominations" | "registry" | "sessions">;
+
+/** Loads, by nomination id, the ballot or meeting in which a bloc ranked each of the nominations. */
+export async function loadBlocRankings(
+  deps: RankingDeps,
+  season: Pick<Season, "year">,
+  ids: readonly Id[],
+): Promise<ReadonlyMap<string, BlocRanking>> {
+  const ranked = (await deps.nominations.findMany(ids)).flatMap(({ id, blocResult, sessionId }) => {
+    const voteId = blocResult?.meetingId ?? sessionId;
+    return blocResult && voteId !== undefined ? [{ id, voteId, rank: blocResult.rank }] : [];
+  });
+  const byVote = [...Map.groupBy(ranked, ({ voteId }) => voteId)];
+  const rankings = await mapInBatches(byVote, async ([voteId, winners]) => {
+    const { entries, ...minutes } = await loadVote(deps, season, voteId);
+    return winners.map(({ id, rank }) => {
+      const minutedRank = entries.find(({ nominationId }) => nominationId === id)?.minutedRank;
+      return [id, { ...minutes, voteId, rank, minutedRank }] as const;
+    });
+  });
+  return new Map(rankings.flat());
+}
+
+async function loadVote(
+  { registry, sessions }: RankingDeps,
+  { year }: Pick<Season, "year">,
+  id: Id,
+) {
+  if (id.startsWith("m-")) {
+    const meeting = await sessions.findMeeting(id);
+    const bloc = meeting && (await registry.findCluster(meeting.clusterId, year));
+    if (!meeting || !bloc) throw new NotFound(`Meeting ${id} or its bloc was not found`);
+    return { bloc: bloc.name, date: meeting.date, entries: meeting.entries };
+  }
+  const session = await sessions.find(id);
+  if (!session) throw new NotFound(`Session ${id} was not found`);
+  return { bloc: session.bodyName, date: toLocalDate(sessionEndTime(session)), entries: [] };
+}
