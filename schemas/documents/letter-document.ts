@@ -1,5 +1,4 @@
 import * as z from "zod";
-import { DocumentMode } from "./document.ts";
 import { StoredLine, LocalDate } from "../primitives.ts";
 
 const longLine = StoredLine.pipe(z.string().min(1).max(9_000));
@@ -23,7 +22,6 @@ export type LetterSection = z.infer<typeof LetterSection>;
 
 /** The complete input for rendering an official letter, such as a submission or a notice. */
 export const LetterDocument = z.object({
-  mode: DocumentMode,
   parent: z.array(shortLine).max(2).optional(),
   issuer: z.array(shortLine).min(1).max(3),
   /** Left blank for the issuer's clerk to fill in when the letter is sent. */
@@ -40,7 +38,10 @@ export const LetterDocument = z.object({
   address: shortLine.optional(),
   bases: z.array(longLine),
   parts: z.array(LetterSection).min(1),
-  recipients: z.array(longLine).min(1),
+  /** Empty for a report, whose form lists none. */
+  recipients: z.array(longLine),
+  /** The block in which the next level confirms the content by hand. It takes the recipients' place. */
+  endorsement: z.object({ title: shortLine, hint: shortLine }).optional(),
   signature: z.object({
     instead: shortLine.optional(),
     title: shortLine,

@@ -78,7 +78,7 @@ export const MinutesRound = z.object({
 export type MinutesRound = z.infer<typeof MinutesRound>;
 
 /** The complete input for rendering the minutes of a ballot session. */
-export const MinutesDocument = Letterhead.omit({ place: true }).extend({
+export const MinutesDocument = Letterhead.omit({ mode: true, place: true }).extend({
   /** The legal bases (`Căn cứ …`), without final punctuation. */
   bases: z.array(longLine),
   /** The time, the venue and any schedule changes, as sentences. */

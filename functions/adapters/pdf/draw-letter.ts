@@ -6,8 +6,8 @@ import {
   layoutRecipients,
   layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, paginate } from "./layout/draw-pages.ts";
-import { fullWidth, mm } from "./drawing/measures.ts";
+import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
+import { fullWidth, type HorizontalSpan, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
 import {
   sideBySide,
@@ -29,7 +29,7 @@ export const drawLetter = async (content: LetterDocument): Promise<Uint8Array> =
     author: content.issuer.join(" "),
     keywords: [content.kind.toLocaleLowerCase("vi"), "thi đua", "khen thưởng"],
     date: content.date,
-    data: content,
+    data: { ...signedByHand, ...content },
   });
   const last = content.parts.length - 1;
   const blocks = [
@@ -51,7 +51,7 @@ export const drawLetter = async (content: LetterDocument): Promise<Uint8Array> =
     ...content.parts.flatMap((part, index) => layoutPart(part, index === last)),
     ...layoutClosing(content),
   ];
-  drawPages(document, content.mode, paginate(blocks));
+  drawPages(document, signedByHand.mode, paginate(blocks));
   return document.finish();
 };
 
@@ -92,14 +92,24 @@ const layoutNumberedTable = ({
 const left = { x: fullWidth.x, width: 70 * mm };
 const right = { x: fullWidth.x + 74 * mm, width: fullWidth.width - 74 * mm };
 
-const layoutClosing = ({ recipients, signature }: LetterDocument): LayoutBlock[] => {
+const layoutClosing = ({ endorsement, recipients, signature }: LetterDocument): LayoutBlock[] => [
+  {
+    ...sideBySide(
+      endorsement
+        ? layoutSignature({ ...endorsement, name: "" }, left)
+        : layoutRecipients(recipients, left),
+      layoutSignature(signature, right),
+    ),
+    gap: 14,
+    keep: true,
+  },
+];
+
+const layoutSignature = (signature: LetterDocument["signature"], box: HorizontalSpan) => {
   const hint = signature.hint ?? "";
   const signatureSpace = stackBlocks([
-    ...layoutText([{ text: hint, style: "italic", size: 12 }], right, { align: "centre" }),
+    ...layoutText([{ text: hint, style: "italic", size: 12 }], box, { align: "centre" }),
     spacer(26 * mm),
   ]);
-  const signatureBlocks = layoutSignatureColumn(signature, { box: right, size, signatureSpace });
-  return [
-    { ...sideBySide(layoutRecipients(recipients, left), signatureBlocks), gap: 14, keep: true },
-  ];
+  return layoutSignatureColumn(signature, { box, size, signatureSpace });
 };

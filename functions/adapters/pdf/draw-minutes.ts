@@ -8,7 +8,7 @@ import {
   layoutRecipients,
   layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, paginate } from "./layout/draw-pages.ts";
+import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
 import { layoutMemberTable, layoutNomineeTable, layoutRankingTable } from "./minutes-tables.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
@@ -33,7 +33,7 @@ export const drawMinutes = async (content: MinutesDocument): Promise<Uint8Array>
     author: content.issuer.join(" "),
     keywords: ["biên bản", "bình xét", "suy tôn", "thi đua", "khen thưởng"],
     date: content.date,
-    data: content,
+    data: { ...signedByHand, ...content },
   });
   const size = 13;
   const blocks = [
@@ -41,7 +41,7 @@ export const drawMinutes = async (content: MinutesDocument): Promise<Uint8Array>
     ...layoutBody(content, size),
     ...layoutClosing(content, size),
   ];
-  drawPages(document, content.mode, paginate(blocks));
+  drawPages(document, signedByHand.mode, paginate(blocks));
   return document.finish();
 };
 

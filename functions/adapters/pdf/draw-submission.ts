@@ -7,7 +7,7 @@ import {
   layoutTitle,
   withEndPunctuation,
 } from "./decree-parts.ts";
-import { drawPages, paginate } from "./layout/draw-pages.ts";
+import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
 import { keepWithNext, type LayoutBlock, sideBySide, spacer } from "./layout/layout-block.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
@@ -27,13 +27,12 @@ export const drawSubmission = async (content: SubmissionDocument): Promise<Uint8
     date: content.date,
     data: content,
   });
-  // No mode applies: the product puts neither a seal nor a signature on this document.
   drawPages(
     document,
-    "configured",
+    signedByHand.mode,
     paginate([...layoutLetterhead(content), ...layoutBody(content), layoutClosing(content)]),
   );
-  drawPages(document, "configured", paginate(layoutAppendix(content.appendix)));
+  drawPages(document, signedByHand.mode, paginate(layoutAppendix(content.appendix)));
   return document.finish();
 };
 

@@ -2,14 +2,23 @@
 export const letterMessages = {
   address: (to: string) => `Kính gửi: ${to}`,
   file: "Lưu: VT, hồ sơ",
-  confirmed: (at: string, email: string) =>
-    `(Xác nhận được ghi nhận qua liên kết gửi tới ${email}, lúc ${at})`,
+  confirmed: {
+    "mailed-link": (at: string, email: string) =>
+      `(Xác nhận được ghi nhận qua liên kết gửi tới ${email}, lúc ${at})`,
+    session: (at: string, email: string) =>
+      `(Xác nhận được ghi nhận trên hệ thống Suy Tôn, bằng tài khoản ${email}, lúc ${at})`,
+  },
   report: {
     kind: "BÁO CÁO THÀNH TÍCH",
     subject: (grant: string) => `Đề nghị ${grant}`,
     nominee: "Đối tượng đề nghị",
     figures: "Kết quả bằng số",
-    earlier: "Các hình thức khen thưởng đã được nhận",
+    parts: {
+      situation: "I. SƠ LƯỢC ĐẶC ĐIỂM, TÌNH HÌNH",
+      achievements: "II. THÀNH TÍCH ĐẠT ĐƯỢC",
+      earlier: "III. CÁC HÌNH THỨC ĐÃ ĐƯỢC KHEN THƯỞNG",
+    },
+    endorsement: { title: "XÁC NHẬN CỦA CẤP TRÌNH KHEN", hint: "(Ký, ghi rõ họ tên, đóng dấu)" },
     points: (isBloc: boolean) => `Bảng tự chấm điểm theo thang điểm của ${isBloc ? "khối" : "cụm"}`,
     total: (points: number, most: number) => `Tổng số điểm: ${points} trên ${most}.`,
     pointColumns: [

@@ -1,5 +1,3 @@
-import { submissionLetterTemplates } from "../../../schemas/catalogue/documents/letter-templates.ts";
-import { getReportOutline } from "../../../schemas/catalogue/documents/outlines.ts";
 import {
   type GeneratedSlot,
   generatedSlots,
@@ -7,42 +5,25 @@ import {
 } from "../../../schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile, DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Actor, NominationEvent } from "../../../schemas/nominations/event.ts";
-import type { LetterDocument, LetterSection } from "../../../schemas/documents/letter-document.ts";
+import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import {
   listAnsweredQuestions,
   getReportAnswers,
-  formatFigureChange,
   type MissingAnswer,
   findMissingAnswers,
   missingAnswerPath,
 } from "../achievement-report/report.rules.ts";
-import { formatFigure } from "../../platform/pure/number-input.ts";
-import { parseReportedFigures } from "../achievement-report/reported-figures.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
 import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { formatGrantPhrase } from "./grant.rules.ts";
-import { letterMessages } from "./letter.messages.ts";
-import {
-  toLetterParagraphs,
-  formatNomineeLine,
-  buildSignatureFields,
-  buildSubmissionLetter,
-  type SubmissionDocumentInput,
-} from "./submission-letter.rules.ts";
+import { buildAchievementReport, outlineFor } from "./achievement-report.rules.ts";
+import { buildSubmissionLetter, type SubmissionDocumentInput } from "./submission-letter.rules.ts";
 import type { NominationFilesUpdate } from "../documents/files.rules.ts";
-import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { unprintableError } from "../../platform/messages/unprintable.messages.ts";
-
-const messages = letterMessages.report;
-
-const outlineFor = ({ nomination, owner }: Pick<SubmissionDocumentInput, "nomination" | "owner">) =>
-  getReportOutline(nomination.award, nomination.nominee.kind, owner.kind);
 
 /** Checks whether the unit uploaded its own achievement report, which replaces the questionnaire. */
 export const hasOwnReport = (files: readonly DossierFile[]): boolean =>
@@ -116,95 +97,6 @@ const positionLabel = {
   vi: dossierMessages.vi.fields.position,
   en: dossierMessages.en.fields.position,
 };
-
-/**
- * Builds the achievement report: the nominee, the answers under their headings, figures,
- * self-scores and earlier awards.
- */
-export const buildAchievementReport = (facts: SubmissionDocumentInput): LetterDocument => {
-  const { nomination, season, owner } = facts;
-  const outline = outlineFor(facts);
-  const answers = getReportAnswers(nomination, season.year);
-  const figures = figureRows(facts);
-  const parts: readonly LetterSection[] = [
-    { heading: messages.nominee, paragraphs: [formatNomineeLine(facts)] },
-    ...listAnsweredQuestions(outline, answers).map(({ question, text }) => ({
-      heading: question.heading,
-      paragraphs: toLetterParagraphs(text),
-    })),
-    ...(figures.length > 0
-      ? [
-          {
-            heading: messages.figures,
-            paragraphs: [],
-            table: { columns: messages.columns(season.year), rows: figures },
-          },
-        ]
-      : []),
-    ...selfScoreSection(nomination),
-    { heading: messages.earlier, paragraphs: toLetterParagraphs(nomination.earlierAwards) },
-  ];
-  const form = submissionLetterTemplates[owner.kind];
-  return {
-    mode: facts.mode ?? "configured",
-    issuer: [owner.name.toLocaleUpperCase("vi")],
-    place: nomination.province,
-    kind: messages.kind,
-    subject: messages.subject(
-      formatGrantPhrase(
-        { award: nomination.award, year: season.year, day: facts.day },
-        season.kind,
-      ),
-    ),
-    bases: [],
-    parts: parts.map((part, index) => ({
-      ...part,
-      heading: `${index + 1}. ${part.heading ?? ""}`,
-    })),
-    recipients: [letterMessages.file],
-    ...buildSignatureFields({ ...form, code: form.code.replace("TTr", "BC") }, facts.confirmed),
-  };
-};
-
-/** Builds the section with the unit's self-scores, once every criterion has points. */
-const selfScoreSection = (nomination: Nomination): readonly LetterSection[] => {
-  const lines = nomination.scoreSheet?.lines ?? [];
-  const total = sumScoreColumn(lines, "self");
-  if (total === undefined) return [];
-  const maxPoints = lines.reduce((sum, { criterion }) => sum + criterion.most, 0);
-  return [
-    {
-      heading: messages.points(isProvincial(nomination)),
-      paragraphs: [messages.total(total, maxPoints)],
-      table: {
-        columns: [...messages.pointColumns],
-        rows: lines.map(({ criterion, self }) => [
-          criterion.name,
-          self.reached || "–",
-          String(criterion.most),
-          String(self.points),
-        ]),
-      },
-    },
-  ];
-};
-
-export const figureRows = (facts: SubmissionDocumentInput): string[][] =>
-  parseReportedFigures(
-    outlineFor(facts),
-    getReportAnswers(facts.nomination, facts.season.year).figures,
-  ).flatMap(({ figure, now, before, change }) =>
-    now === undefined
-      ? []
-      : [
-          [
-            `${figure.label.vi} (${figure.unit.vi})`,
-            before === undefined ? "–" : formatFigure(before, "vi"),
-            formatFigure(now, "vi"),
-            formatFigureChange({ change }) || "–",
-          ],
-        ],
-  );
 
 /** Builds the achievement report and the submission letter, keyed by slot. */
 export const buildSubmissionDocuments = (

@@ -13,6 +13,11 @@ import { letterMessages } from "./letter.messages.ts";
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 
+/** A head's confirmation, and how the head was identified. Neither way is a signature. */
+export type PrintedConfirmation = DocumentConfirmation & {
+  readonly through: "mailed-link" | "session";
+};
+
 /** The data from which a cooperative's submission letter and achievement report are built. */
 export type SubmissionDocumentInput = {
   readonly nomination: Nomination;
@@ -25,9 +30,7 @@ export type SubmissionDocumentInput = {
   /** Defaults to the catalogue. */
   readonly register?: LegalRegister;
   /** The head's confirmation. Without it, the document is signed by hand. */
-  readonly confirmed?: DocumentConfirmation | undefined;
-  /** In mock mode, where the seal is a sample, the confirmed document is a sample too. */
-  readonly mode?: LetterDocument["mode"];
+  readonly confirmed?: PrintedConfirmation | undefined;
 };
 
 const messages = letterMessages.submission;
@@ -38,7 +41,7 @@ const messages = letterMessages.submission;
  */
 export const buildSignatureFields = (
   { code, title }: (typeof submissionLetterTemplates)[Organisation["kind"]],
-  confirmed: DocumentConfirmation | undefined,
+  confirmed: PrintedConfirmation | undefined,
 ): Pick<LetterDocument, "code" | "date" | "number" | "signature"> =>
   confirmed === undefined
     ? { number: null, code, date: null, signature: { title, hint: messages.hint, name: "" } }
@@ -48,7 +51,10 @@ export const buildSignatureFields = (
         signature: {
           title,
           name: confirmed.by,
-          hint: letterMessages.confirmed(formatOfficialDateTime(confirmed.at), confirmed.email),
+          hint: letterMessages.confirmed[confirmed.through](
+            formatOfficialDateTime(confirmed.at),
+            confirmed.email,
+          ),
         },
       };
 
@@ -61,7 +67,6 @@ export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDoc
   const grant = formatGrantPhrase({ award, year: season.year, day }, season.kind);
   const attachments = getAward(award).required.filter((slot) => slot !== "submission-letter");
   return {
-    mode: facts.mode ?? "configured",
     issuer: [owner.name.toLocaleUpperCase("vi")],
     place: nomination.province,
     kind: messages.kind,

@@ -21,20 +21,11 @@ const dependencies = [providers.nominations, providers.drawLetter, providers.reg
 /** Generates the PDF notice for one return of a dossier, on demand from the stored records. */
 export async function printReturnNotice(
   deps: DepsFrom<typeof dependencies>,
-  {
-    viewer,
-    params,
-    pageContext,
-  }: Pick<SignedInRequest<{ id: string; visit: string }>, "viewer" | "params" | "pageContext">,
+  { viewer, params }: Pick<SignedInRequest<{ id: string; visit: string }>, "viewer" | "params">,
 ): Promise<Reply> {
   const nomination = await loadReadableNomination(deps, viewer, params.id);
   const stageSeq = /^\d{1,3}$/.test(params.visit) ? Number(params.visit) : 0;
-  const notice = await loadReturnNotice(
-    deps,
-    nomination,
-    stageSeq,
-    pageContext.mock ? "mock" : "configured",
-  );
+  const notice = await loadReturnNotice(deps, nomination, stageSeq);
   if (!notice)
     throw new NotFound(`Nomination ${nomination.id} has no return notice for stage ${stageSeq}`);
   const bytes = await deps.drawLetter(notice);
@@ -46,7 +37,6 @@ const loadReturnNotice = async (
   { nominations, registry }: Pick<Deps, "nominations" | "registry">,
   nomination: Nomination,
   stageSeq: number,
-  mode: "mock" | "configured",
 ) => {
   const { id, seasonId, ownerId, allianceId, clusterId } = nomination;
   if (stageSeq < 2) return undefined;
@@ -77,7 +67,6 @@ const loadReturnNotice = async (
     revision,
     reviewedVersion,
     reviewer,
-    mode,
   });
 };
 

@@ -4,7 +4,6 @@ import { revisionWorkingDays } from "../../../schemas/catalogue/stages.ts";
 import type { DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination, ReturnReason } from "../../../schemas/nominations/nomination.ts";
-import type { DocumentMode } from "../../../schemas/documents/document.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { formatOfficialDate, toLocalDate } from "../../../schemas/values/dates.ts";
@@ -29,7 +28,6 @@ type ReturnNoticeInput = {
   readonly reviewedVersion: Pick<DossierVersion, "number" | "nomineeName" | "submittedAt">;
   /** The reviewer's name; undefined when a body voted. */
   readonly reviewer: string | undefined;
-  readonly mode: Exclude<DocumentMode, "draft">;
 };
 
 const messages = letterMessages.notice;
@@ -40,7 +38,7 @@ const messages = letterMessages.notice;
  * issuing body fills in the number.
  */
 export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | undefined => {
-  const { nomination, season, owner, returned, reviewedVersion, mode } = facts;
+  const { nomination, season, owner, returned, reviewedVersion } = facts;
   const { answer, answeredAt, stage } = returned;
   if (answer?.outcome !== "returned" || answeredAt === undefined) return undefined;
   const reviewStage = isProvincial(nomination) ? "province-review" : "appraisal";
@@ -54,7 +52,6 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
   const due = toLocalDate(dueAfterWorkingDays(facts.revision.openedAt, revisionWorkingDays));
   const submittedOn = formatOfficialDate(toLocalDate(reviewedVersion.submittedAt));
   return {
-    mode,
     ...(form.parent !== undefined && { parent: [form.parent] }),
     issuer: form.issuer ? [...form.issuer] : [issuerName(facts).toLocaleUpperCase("vi")],
     number: null,

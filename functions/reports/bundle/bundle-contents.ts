@@ -20,7 +20,6 @@ export type ContentDeps = Pick<
   | "files"
   | "hasher"
   | "makeWorkbook"
-  | "mode"
   | "nominations"
   | "publicUrl"
   | "registry"
@@ -86,7 +85,7 @@ async function loadMinutes(deps: ContentDeps, id: string, nominations: readonly 
 async function drawCouncil(deps: ContentDeps, id: string) {
   const session = await deps.sessions.find(id);
   if (session?.state !== "announced") return [];
-  const facts = { leaderId: undefined, voted: new Set<string>(), mode: deps.mode };
+  const facts = { leaderId: undefined, voted: new Set<string>() };
   return [
     {
       name: `bien-ban-bo-phieu-${id}.pdf`,

@@ -18,7 +18,6 @@ export const bundleProviders = [
   providers.files,
   providers.hasher,
   providers.makeWorkbook,
-  providers.mode,
   providers.nominations,
   providers.packFiles,
   providers.publicUrl,

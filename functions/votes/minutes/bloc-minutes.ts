@@ -7,10 +7,7 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { drawSessionMinutes } from "./draw-session-minutes.ts";
 
-type MinutesDeps = Pick<
-  Deps,
-  "drawMinutes" | "files" | "mode" | "publicUrl" | "registry" | "sessions"
->;
+type MinutesDeps = Pick<Deps, "drawMinutes" | "files" | "publicUrl" | "registry" | "sessions">;
 type MinutesFile = { readonly name: string; readonly bytes: Uint8Array };
 
 /** Loads the minutes by which blocs chose nominations: drawn for a ballot, uploaded for a meeting. */
@@ -35,7 +32,6 @@ async function loadDrawn(deps: MinutesDeps, id: Id): Promise<MinutesFile[]> {
   const facts = {
     leaderId: session.leader?.organisationId,
     voted: new Set<string>(),
-    mode: deps.mode,
   };
   const name = `${toFileSlug(`bien ban ${session.bodyName}`)}-${id}.pdf`;
   return [{ name, bytes: await drawSessionMinutes(deps, session, () => Promise.resolve(facts)) }];

@@ -9,7 +9,7 @@ import { buildMinutes } from "./minutes.rules.ts";
 export async function drawSessionMinutes(
   deps: Pick<Deps, "drawMinutes" | "publicUrl" | "registry">,
   session: Session,
-  loadFacts: () => Promise<Pick<MinutesFacts, "leaderId" | "mode" | "voted">>,
+  loadFacts: () => Promise<Pick<MinutesFacts, "leaderId" | "voted">>,
 ): Promise<Uint8Array> {
   const { allianceId, openedBy } = session;
   const { electorate } = withCountedElectorate(session, session.results[0] ?? {});

@@ -2,7 +2,6 @@ import type { Cluster } from "../../../schemas/registry/registry.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -21,7 +20,6 @@ export const minutesProviders = [
 /** The minutes show who voted, so they are available only after the announcement. */
 export async function minutesReply(
   deps: DepsFrom<typeof minutesProviders>,
-  pageContext: PageContext,
   { session, clusters }: { readonly session: Session; readonly clusters: readonly Cluster[] },
 ): Promise<Reply> {
   if (session.state !== "announced")
@@ -31,8 +29,7 @@ export async function minutesReply(
       session.leader ?? loadCurrentLeader(deps, session, clusters),
       loadLegacyVoterIds(deps, session),
     ]);
-    const mode = pageContext.mock ? "mock" : "configured";
-    return { leaderId: leader?.organisationId, voted, mode };
+    return { leaderId: leader?.organisationId, voted };
   });
   return pdfReply(bytes, `bien-ban-${toLocalDate(session.opensAt)}.pdf`);
 }

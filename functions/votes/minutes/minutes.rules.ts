@@ -1,5 +1,6 @@
 import type { MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { sessionEndTime } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import {
   formatOfficialDate,
@@ -53,7 +54,7 @@ const maxNamedCharacters = 10;
 
 const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
   const facts = { ...stored, session: withCorrectedMeeting(stored.session) };
-  const { session, mode, publicUrl, allianceName } = facts;
+  const { session, publicUrl, allianceName } = facts;
   const { body, results } = session;
   const endedAt = sessionEndTime(session);
   const members = buildMinutesMembers(facts);
@@ -66,7 +67,6 @@ const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
   const signers = buildMinutesSigners(facts, members);
   const { agenda = [] } = session;
   return {
-    mode,
     parent: allianceName === undefined ? [...messages.issuer.parent] : toIssuerLines(allianceName),
     issuer: body === "council" ? [...messages.issuer.council] : toIssuerLines(session.bodyName),
     number: null,
@@ -111,10 +111,6 @@ const mergeDuplicateReasons = (reasons: readonly string[]): string[] =>
     const times = reasons.filter((item) => item === reason).length;
     return times === 1 ? reason : messages.repeatedReason(reason, times);
   });
-
-/** Returns the time of the last event that the minutes cover. */
-const sessionEndTime = ({ results, closesAt, chairDecision, chairWait }: Session) =>
-  chairDecision?.at ?? chairWait?.lapsed ?? results.at(-1)?.countedAt ?? closesAt;
 
 /** Cites the register as it was when the members were invited, whatever was entered since. */
 const buildLegalBases = (

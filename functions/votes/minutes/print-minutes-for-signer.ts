@@ -22,7 +22,7 @@ export async function printMinutesForSigner(
   const sessionId = (await deps.decisions.find(subjectId))?.sessionId;
   const session = sessionId === undefined ? undefined : await deps.sessions.find(sessionId);
   if (!session) throw new NotFound(`Decision ${subjectId} follows no council session`);
-  return minutesReply(deps, pageContext, { session, clusters: [] });
+  return minutesReply(deps, { session, clusters: [] });
 }
 
 export const handler = page({

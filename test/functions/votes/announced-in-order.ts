@@ -80,7 +80,6 @@ export const announceInOrder = async (cast: readonly Ballot[], markers: readonly
     units: new Map(),
     chair: undefined,
     leaderId: undefined,
-    mode: "mock",
     publicUrl: "https://a.example",
   });
   return { announced, minutes, shuffles };

@@ -74,7 +74,6 @@ it("lets the seat's new holder vote in the second round", async () => {
     units: new Map(),
     chair: undefined,
     leaderId: undefined,
-    mode: "mock" as const,
     publicUrl: "https://suyton.example",
   });
   expect(minutes.members.find(({ name }) => name === "An kon-tum")).toMatchObject({

@@ -203,7 +203,6 @@ describe("a seat handed over during an open session", () => {
       chair: undefined,
       leaderId: undefined,
       place: "Đà Lạt",
-      mode: "mock" as const,
     };
     const minutes = buildMinutes({ ...facts, publicUrl: "https://suyton.example" });
     expect(minutes.members.map(({ name, instead, presence }) => [name, instead, presence])).toEqual(

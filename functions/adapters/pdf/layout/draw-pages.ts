@@ -8,6 +8,12 @@ import { layoutText } from "./text-block.ts";
 import { loadTypeface } from "../drawing/type-face.ts";
 
 /**
+ * The mode of a paper that is signed and sealed by hand, and so is never a sample. Letters and minutes
+ * embed it with their data, so that one drawn again keeps the bytes that it had in earlier releases.
+ */
+export const signedByHand = { mode: "configured" } as const;
+
+/**
  * Draws paginated blocks, adding the draft watermark or sample notice for the mode. Page numbers
  * appear from page 2.
  */

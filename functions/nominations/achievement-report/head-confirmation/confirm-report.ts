@@ -13,8 +13,8 @@ import { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
 import { ConfirmReportPage } from "./confirm-report.page.tsx";
 import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
+import { figureRows } from "../../letters/achievement-report.rules.ts";
 import {
-  figureRows,
   findMissingReportFields,
   emptyGeneratedSlots,
   buildSubmissionDocuments,
@@ -68,6 +68,7 @@ export async function confirmReport(
       seen: form.get("seen") ?? "",
       actor: { kind: "body", name: by },
       confirmed: { by, email, at: deps.clock.now() },
+      through: "mailed-link",
     });
     if (result.outcome === "changed")
       return showReport(deps, pageContext, result.nomination, "changed");

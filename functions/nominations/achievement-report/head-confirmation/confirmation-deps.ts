@@ -10,7 +10,6 @@ export const confirmationProviders = [
   providers.inspector,
   providers.links,
   providers.mailer,
-  providers.mode,
   providers.nominations,
   providers.publicUrl,
   providers.random,

@@ -32,7 +32,13 @@ export const LetterText = ({ paper }: { readonly paper: LetterDocument }) => (
     <p class="signed">
       <strong>{paper.signature.title}</strong>
     </p>
-    <p class="hint">{decisionDocumentText.recipients(paper.recipients)}</p>
+    {paper.endorsement ? (
+      <p>
+        <strong>{paper.endorsement.title}</strong>
+      </p>
+    ) : (
+      <p class="hint">{decisionDocumentText.recipients(paper.recipients)}</p>
+    )}
   </div>
 );
 

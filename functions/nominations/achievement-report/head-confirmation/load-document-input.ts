@@ -1,4 +1,3 @@
-import type { DocumentConfirmation } from "../../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { asOf } from "../../../../schemas/rules/registry/former-facts.rules.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
@@ -8,13 +7,12 @@ import type { SubmissionDocumentInput } from "../../letters/submission-letter.ru
 import { buildLegalRegister } from "../../../../schemas/law/legal-register.rules.ts";
 
 /**
- * Loads the data for a nomination's report and letter. Pass `confirmed` to build the final,
- * confirmed version. A submitted dossier has the date and the facts of its submission.
+ * Loads the data for a nomination's report and letter. A submitted dossier has the date and the
+ * facts of its submission.
  */
 export async function loadDocumentInput(
   { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,
   nomination: Nomination,
-  confirmed?: DocumentConfirmation,
 ): Promise<SubmissionDocumentInput> {
   const isEditable = nomination.state === "draft" || nomination.state === "returned";
   const [season, owner, alliance, legalChanges, submitted] = await Promise.all([
@@ -36,6 +34,5 @@ export async function loadDocumentInput(
     alliance: asOf(alliance, at).name,
     day: toLocalDate(at ?? clock.now()),
     register: buildLegalRegister(legalChanges, at),
-    confirmed,
   };
 }

@@ -76,6 +76,7 @@ export async function manageReportConfirmation(
     seen: form.get("seen") ?? "",
     actor: actorFromSeat(seat),
     confirmed: { by, email, at: deps.clock.now() },
+    through: "session",
   });
   return result.outcome === "changed"
     ? showDocuments(deps, request, result.nomination, { canConfirm, posted, changed: true })

@@ -5,6 +5,7 @@ import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
 import { addCheckedFile } from "../../documents/files.rules.ts";
+import type { PrintedConfirmation } from "../../letters/submission-letter.rules.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
 import {
   emptyGeneratedSlots,
@@ -16,15 +17,7 @@ import {
 /** Dependencies for generating the report and letter and storing them in a dossier. */
 export type StoreDocumentsDeps = Pick<
   Deps,
-  | "clock"
-  | "hasher"
-  | "drawLetter"
-  | "files"
-  | "inspector"
-  | "mode"
-  | "nominations"
-  | "random"
-  | "registry"
+  "clock" | "hasher" | "drawLetter" | "files" | "inspector" | "nominations" | "random" | "registry"
 >;
 
 /**
@@ -40,12 +33,12 @@ type StoreOutcome = "changed" | "kept" | "sealed";
 export async function storeConfirmedDocuments(
   deps: StoreDocumentsDeps,
   nomination: Nomination,
-  { seen, confirmed, actor }: Confirmation,
+  { seen, confirmed, through, actor }: Confirmation,
 ): Promise<{ readonly outcome: StoreOutcome; readonly nomination: Nomination }> {
   const { hasher, nominations } = deps;
   if (hashReportContent(nomination, hasher) !== seen) return { outcome: "changed", nomination };
   const open = emptyGeneratedSlots(await nominations.listFiles(nomination.id));
-  const generated = await generateDocuments(deps, nomination, { confirmed, open });
+  const generated = await generateDocuments(deps, nomination, { confirmed, through, open });
   const result = await changeDraft(deps, nomination.id, async (current) => {
     const files = await nominations.listFiles(current.id);
     const emptySlots = emptyGeneratedSlots(files);
@@ -80,6 +73,7 @@ export async function storeConfirmedDocuments(
 type Confirmation = {
   readonly seen: string;
   readonly confirmed: DocumentConfirmation;
+  readonly through: PrintedConfirmation["through"];
   readonly actor: Actor;
 };
 
@@ -88,11 +82,12 @@ const generateDocuments = async (
   nomination: Nomination,
   {
     confirmed,
+    through,
     open,
-  }: { readonly confirmed: DocumentConfirmation; readonly open: readonly GeneratedSlot[] },
+  }: Pick<Confirmation, "confirmed" | "through"> & { readonly open: readonly GeneratedSlot[] },
 ): Promise<readonly AcceptedFile[]> => {
-  const facts = await loadDocumentInput(deps, nomination, confirmed);
-  const documents = buildSubmissionDocuments({ ...facts, mode: deps.mode });
+  const facts = await loadDocumentInput(deps, nomination);
+  const documents = buildSubmissionDocuments({ ...facts, confirmed: { ...confirmed, through } });
   const generate = async (slot: GeneratedSlot): Promise<AcceptedFile> => {
     const bytes = await deps.drawLetter(documents[slot]);
     const id = deps.random.id("f");

@@ -9,6 +9,7 @@ import { longName } from "./sample-certificates.ts";
 import {
   sampleCooperative,
   returnNoticeInput,
+  sampleReport,
   sampleReturnNotice,
   sampleSubmission,
 } from "./sample-letters.ts";
@@ -70,6 +71,17 @@ describe("the submission letter of a cooperative", () => {
   });
 });
 
+describe("the achievement report", () => {
+  it("has the parts I to III of the State's form, and room for the submitting level", async () => {
+    const text = await textOf(sampleReport());
+    expect(text).toMatch(
+      /I\. SƠ LƯỢC ĐẶC ĐIỂM.*2\. Sơ lược về đơn vị.*II\. THÀNH TÍCH ĐẠT ĐƯỢC 1\. Thành tích nổi bật.*2\. Kết quả bằng số.*III\. CÁC HÌNH THỨC/u,
+    );
+    expect(text).toContain("XÁC NHẬN CỦA CẤP TRÌNH");
+    expect(text).not.toContain("MẪU");
+  });
+});
+
 describe("the return notice", () => {
   it("states what was returned, the reason per document and the deadline, reproducibly", async () => {
     const text = await textOf(sampleReturnNotice("province-review"));
@@ -89,6 +101,7 @@ describe("the return notice", () => {
     ]) {
       expect(text).toContain(part);
     }
+    expect(text).not.toContain("MẪU");
     const [first, second] = [
       sampleReturnNotice("province-review"),
       sampleReturnNotice("province-review"),

@@ -1,6 +1,6 @@
 import { buildReturnNotice } from "../../../../functions/nominations/review/return-notice.rules.ts";
 import { buildSubmissionLetter } from "../../../../functions/nominations/letters/submission-letter.rules.ts";
-import { buildAchievementReport } from "../../../../functions/nominations/letters/report-documents.rules.ts";
+import { buildAchievementReport } from "../../../../functions/nominations/letters/achievement-report.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
 import { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
@@ -56,7 +56,12 @@ export const sampleReport = (): LetterDocument =>
       owner: sampleCooperative,
       alliance: alliance.name,
       day: "2022-10-03",
-      confirmed: { by: "A Khai", email: "khai@htx.example", at: "2022-10-04T02:00:00.000Z" },
+      confirmed: {
+        by: "A Khai",
+        email: "khai@htx.example",
+        at: "2022-10-04T02:00:00.000Z",
+        through: "mailed-link",
+      },
     }),
   );
 
@@ -87,7 +92,6 @@ export const returnNoticeInput = (stage: StageName): Parameters<typeof buildRetu
     owner: sampleCooperative,
     returned,
     reviewer: "Y Minh",
-    mode: "mock",
     alliance,
     cluster: "Cụm thi đua 5 tỉnh Tây Nguyên",
     revision: { openedAt: "2022-10-05T03:00:01.000Z" },

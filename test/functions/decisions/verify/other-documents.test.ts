@@ -62,7 +62,6 @@ const certificates = (of: Decision, only?: string) =>
     only,
   )!;
 const aLetter = (kind: string): LetterDocument => ({
-  mode: "mock",
   issuer: ["HTX Kín"],
   number: null,
   place: "Kon Tum",

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { buildAchievementReport } from "../../../../functions/nominations/letters/report-documents.rules.ts";
+import { buildAchievementReport } from "../../../../functions/nominations/letters/achievement-report.rules.ts";
 import { answerForm } from "../../../../functions/nominations/province-submission/answers/answer-form.rules.ts";
 import type { ScoreSheet } from "../../../../schemas/nominations/scores.ts";
 import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { inspectFile } from "../../../../../functions/adapters/inspection/inspect-file.ts";
 import { recordBounce } from "../../../../../functions/desk/sweep/record-bounce.ts";
 import { describeNomination } from "../../../../../functions/nominations/achievement-report/describe-nomination.ts";
@@ -138,6 +138,22 @@ describe("the report and the letter of a unit", () => {
     await callPage(manageReportConfirmation, fields);
     expect(await generatedDocuments()).toEqual(generated);
     expect(deps.files.kept).toHaveLength(2);
+  });
+
+  it("say how the head confirmed them, and name a link only if one was emailed", async () => {
+    const drawn = vi.spyOn(deps, "drawLetter");
+    const takeDrawnWith = (text: string) =>
+      drawn.mock.calls.splice(0).filter(([{ signature }]) => signature.hint?.includes(text));
+    await callPage(describeNomination, answers);
+    const seen = readSeenField(await callPage(manageReportConfirmation));
+    await callPage(manageReportConfirmation, { who: "me", seen });
+    expect(takeDrawnWith(`bằng tài khoản ${signedInAs("hoa").person.email}`)).toHaveLength(2);
+
+    await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
+    await callPage(manageReportConfirmation, director);
+    const [token = ""] = tokens();
+    await openLink(token, { seen: readSeenField(await openLink(token)) });
+    expect(takeDrawnWith("qua liên kết gửi tới khai@htx.example")).toHaveLength(2);
   });
 
   it("send one confirmation request per form, and show the officer a bounce", async () => {
