@@ -47,6 +47,7 @@ export const routes = {
   factsLink: defineRoute("/facts/{link}"),
   factsFile: defineRoute("/facts/{link}/files/{file}"),
   health: defineRoute("/healthz"),
+  help: defineRoute("/help/{role}"),
   join: defineRoute("/join"),
   joinCode: defineRoute("/join/code"),
   language: defineRoute("/language"),

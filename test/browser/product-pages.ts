@@ -39,6 +39,8 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
   return [
     { name: "home", path: "/" },
     ...Object.entries(homeUsers).map(([role, as]) => ({ name: `home-${role}`, path: "/", as })),
+    { name: "help-officer", path: "/help/officer" },
+    { name: "help-administrator", path: "/help/administrator", as: administrator },
     { name: "verify", path: "/verify" },
     { name: "decision-unknown", path: "/verify/99/2022" },
     { name: "decision-verified", path: decision },

@@ -10,7 +10,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import { DecisionTables } from "./decision-tables.page.tsx";
+import { DecisionTable } from "./decision-table.page.tsx";
 import { decisionListMessages } from "../record/decisions.messages.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
 
@@ -62,40 +62,41 @@ export const DecisionsPage = ({
           <p>{messages.nothing}</p>
         </Notice>
       )}
-      <section aria-labelledby="gather">
-        <h2 id="gather">{messages.gatherTitle}</h2>
-        <p class="hint">{messages.gatherLead}</p>
-        {groups.length === 0 && <p class="empty">{messages.gatherNone}</p>}
-        {groups.map((group) => (
-          <DraftDecisionForm group={group} title={getAward(group.award).name[language]} />
-        ))}
-        {nextPages.map(({ name, href }) => (
-          <p>
-            <a href={href}>{messages.gatherMore(name)}</a>
-          </p>
-        ))}
-        {frozen.length > 0 && (
-          <>
-            <h3>{messages.frozenTitle}</h3>
-            <p class="hint">{messages.frozenLead}</p>
-            <ul>
-              {frozen.map(({ id, nominee, award }) => (
-                <li>
-                  <a href={routes.nomination(id)}>{labelNominee(nominee)}</a>
-                  {`, ${getAward(award).name[language]}`}
-                </li>
-              ))}
-            </ul>
-          </>
-        )}
-        <PageLinks
-          next={nextSeasons}
-          parameter="seasons"
-          label={messages.gatherTitle}
-          note={messages.olderSeasons}
-        />
-      </section>
-      <DecisionTables {...lists} />
+      {groups.length + frozen.length + nextPages.length > 0 && (
+        <section aria-labelledby="gather">
+          <h2 id="gather">{messages.gatherTitle}</h2>
+          <p class="hint">{messages.gatherLead}</p>
+          {groups.map((group, index) => (
+            <DraftDecisionForm group={group} isFirst={index === 0} />
+          ))}
+          {nextPages.map(({ name, href }) => (
+            <p>
+              <a href={href}>{messages.gatherMore(name)}</a>
+            </p>
+          ))}
+          {frozen.length > 0 && (
+            <>
+              <h3>{messages.frozenTitle}</h3>
+              <p class="hint">{messages.frozenLead}</p>
+              <ul>
+                {frozen.map(({ id, nominee, award }) => (
+                  <li>
+                    <a href={routes.nomination(id)}>{labelNominee(nominee)}</a>
+                    {`, ${getAward(award).name[language]}`}
+                  </li>
+                ))}
+              </ul>
+            </>
+          )}
+        </section>
+      )}
+      <DecisionTable {...lists} />
+      <PageLinks
+        next={nextSeasons}
+        parameter="seasons"
+        label={messages.gatherTitle}
+        note={messages.olderSeasons}
+      />
     </Layout>
   );
 };
@@ -115,18 +116,18 @@ export type UndecidedGroup = {
 
 type GroupProps = {
   readonly group: UndecidedGroup;
-  readonly title: string;
+  readonly isFirst: boolean;
 };
 
 /** Renders a group's waiting nominations and the form that drafts their decision. */
-const DraftDecisionForm = ({ group, title }: GroupProps) => {
+const DraftDecisionForm = ({ group, isFirst }: GroupProps) => {
   const { language } = usePageContext();
   const messages = decisionListMessages[language];
   const { season, award, nominations, formId, before, after } = group;
   const count = formatAwardeeCount(nominations, language);
   return (
-    <>
-      <h3>{`${title} – ${season.name}`}</h3>
+    <div class="card">
+      <h3>{`${getAward(award).name[language]} – ${season.name}`}</h3>
       {before !== undefined && <p class="hint">{messages.gatherAgain}</p>}
       <ul>
         {nominations.map(({ id, nominee, province }) => (
@@ -138,6 +139,7 @@ const DraftDecisionForm = ({ group, title }: GroupProps) => {
       <ConfirmStep
         action={routes.decisions()}
         submitLabel={messages.gather(count)}
+        kind={isFirst ? "primary" : "secondary"}
         values={{
           season: season.id,
           award,
@@ -148,6 +150,6 @@ const DraftDecisionForm = ({ group, title }: GroupProps) => {
       >
         <p>{messages.consequence(count)}</p>
       </ConfirmStep>
-    </>
+    </div>
   );
 };

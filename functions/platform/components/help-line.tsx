@@ -17,5 +17,5 @@ export const HelpLine = ({ line }: Props) => {
 };
 
 /** Builds a `tel:` URL from the digits at the start of the help line text. */
-const toTelUrl = (helpLine: string): string =>
+export const toTelUrl = (helpLine: string): string =>
   `tel:${(/^\+?\d[\d .-]*/.exec(helpLine)?.[0] ?? "").replaceAll(/[ .-]/g, "")}`;

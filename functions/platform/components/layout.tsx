@@ -1,7 +1,7 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { Child } from "hono/jsx";
 import { assetPaths } from "../assets/paths.ts";
-import { navigationItemsFor } from "../site/navigation.rules.ts";
+import { helpRoleFor, navigationItemsFor } from "../site/navigation.rules.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
 import { CsrfField } from "./forms/field.tsx";
 import { HeadBasics } from "./head-basics.tsx";
@@ -111,6 +111,9 @@ const SiteHeader = () => {
           <strong>{messages.product}</strong>
         </a>
         <SiteSearch />
+        <a class="to-help" href={routes.help(helpRoleFor(usePageContext()))}>
+          {messages.toHelp}
+        </a>
         {viewer ? (
           <a class="to-menu" href="#menu">
             {messages.mainMenu}

@@ -1,5 +1,6 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { Viewer } from "../pure/page-context.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
+import type { PageContext, Viewer } from "../pure/page-context.ts";
 import { findDeskSeat, findReportSeat, findViewerSeat } from "../pure/permissions.ts";
 
 type NavigationItem = {
@@ -70,3 +71,31 @@ const sectionsFor = (viewer: Viewer): readonly NavigationItem[] => {
       : []),
   ];
 };
+
+export const helpRoles = ["officer", "reviewer", "voter", "signer", "administrator"] as const;
+export type HelpRole = (typeof helpRoles)[number];
+
+/** The first that fits decides, for a person with several seats. */
+const helpBySeat: readonly (readonly [HelpRole, readonly RoleName[]])[] = [
+  ["administrator", ["administrator", "desk"]],
+  ["signer", ["chairman"]],
+  ["reviewer", ["reviewer"]],
+  ["voter", ["cluster-voter", "council-member", "council-chair"]],
+];
+
+/** A page behind an emailed link has no viewer, so its address tells the role. */
+const helpByLinkRoute: readonly (readonly [HelpRole, (link: string) => string])[] = [
+  ["reviewer", routes.reviewList],
+  ["reviewer", routes.scoresLink],
+  ["voter", routes.ballot],
+  ["voter", routes.chairLink],
+  ["signer", routes.signLink],
+];
+
+export function helpRoleFor({ path, viewer }: Pick<PageContext, "path" | "viewer">): HelpRole {
+  const [role = "officer"] =
+    helpByLinkRoute.find(([, route]) => path.startsWith(route("-").slice(0, -1))) ??
+    helpBySeat.find(([, roles]) => viewer && findViewerSeat(viewer, roles)) ??
+    [];
+  return role;
+}

@@ -13,6 +13,7 @@ import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
 import { selectCurrentLinks } from "../../../work/records/current-links.rules.ts";
 
 const dependencies = [
+  providers.ballotBoxes,
   providers.clock,
   providers.nominations,
   providers.operation,
@@ -47,6 +48,11 @@ export async function listSessions(
       return { season, sessions: visible, openable: await Promise.all(openable) };
     }),
   );
+  const boxes = await Promise.all(
+    items.flatMap(({ sessions }) =>
+      sessions.map(({ id, round }) => deps.ballotBoxes.find(id, round)),
+    ),
+  );
   const ownLinks = selectCurrentLinks(links, viewer.seats).filter(
     ({ purpose, deputyFor }) => purpose === "ballot" && deputyFor === undefined,
   );
@@ -57,7 +63,8 @@ export async function listSessions(
       ownLinks.some(({ subjectId, occasion }) => subjectId === id && occasion === round),
     );
   return htmlReply(pageContext, SessionsPage, {
-    seasons: seasons.filter((entry) => entry.sessions.length > 0 || entry.openable.length > 0),
+    seasons,
+    boxes: boxes.filter((box) => box !== undefined),
     now,
     ownVotes,
     silentVotes: silentVotes.filter(({ sessionId }) =>

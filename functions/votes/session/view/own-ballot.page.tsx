@@ -23,20 +23,18 @@ export const OwnBallot = ({ session, isSent }: Props) => {
 
 type FormProps = {
   readonly sessionId: string;
-  /** The session's title, on a page that lists several. */
-  readonly title?: string;
   /** The address to which a link has just been sent. */
   readonly sentTo?: string | undefined;
 };
 
 /** Opens the viewer's ballot, or emails them a new link to it. */
-export const OwnBallotForm = ({ sessionId, title, sentTo }: FormProps) => {
+const OwnBallotForm = ({ sessionId, sentTo }: FormProps) => {
   const { language } = usePageContext();
   const messages = ownBallotMessages[language];
   const id = `own-ballot-${sessionId}`;
   return (
     <section aria-labelledby={id}>
-      <h2 id={id}>{title === undefined ? messages.title : `${messages.title}: ${title}`}</h2>
+      <h2 id={id}>{messages.title}</h2>
       {sentTo !== undefined && <Notice kind="done" title={messages.sent(sentTo)} />}
       <ConfirmStep action={routes.sessionBallot(sessionId)} submitLabel={messages.open}>
         <p>{messages.lead}</p>

@@ -1,17 +1,19 @@
+import type { BallotBox } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Instant, Language } from "../../../../schemas/primitives.ts";
 import type { Cluster, Season } from "../../../../schemas/registry/registry.ts";
 import type { SessionSummary } from "../../../../schemas/votes/session.ts";
-import { ButtonLink } from "../../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../../platform/components/forms/field.tsx";
+import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { type IconName, StateTag } from "../../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatDateTime } from "../../../../schemas/values/dates.ts";
+import { formatDateTime, formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
 import {
   sessionDisplayState,
   type SessionDisplayState,
 } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { OwnBallotForm } from "./own-ballot.page.tsx";
+import { ownBallotMessages } from "./own-ballot.messages.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import type { SilentVote } from "../../../../schemas/runtime/operation.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
@@ -32,6 +34,8 @@ export type SeasonSessions = {
 type Props = {
   readonly seasons: readonly SeasonSessions[];
   readonly now: Instant;
+  /** The boxes of the sessions' latest rounds. A session has none until its members are invited. */
+  readonly boxes: readonly BallotBox[];
   /** The open sessions in which the viewer has a ballot. */
   readonly ownVotes?: readonly SessionSummary[];
   readonly silentVotes?: readonly SilentVote[];
@@ -51,69 +55,60 @@ export const sessionStateShapes: Readonly<Record<SessionDisplayState, IconName>>
   cancelled: "cross",
 };
 
-/** Renders the sessions that the viewer may see, by season, with links to open new ones. */
-export const SessionsPage = ({
-  seasons,
-  now,
-  ledClusters,
-  earlierUrl,
-  ownVotes = [],
-  silentVotes = [],
-}: Props) => {
+/** Renders what the viewer has to do about votes, then the sessions that they may see. */
+export const SessionsPage = (props: Props) => {
   const pageContext = usePageContext();
+  const { seasons, now, boxes, ledClusters, earlierUrl, silentVotes = [] } = props;
   const { language } = pageContext;
   const messages = sessionMessages[language];
   const isOnlyPage = earlierUrl === undefined && !pageContext.path.includes("after=");
+  const toRow = (session: SessionSummary, season: Season) => {
+    const state = sessionDisplayState(session, now);
+    const box = boxes.find(({ sessionId }) => sessionId === session.id);
+    return {
+      title: (
+        <>
+          <a href={routes.session(session.id)}>{session.title}</a>{" "}
+          <span class="facts">{`${session.bodyName} · ${season.name}`}</span>
+        </>
+      ),
+      state: (
+        <StateTag
+          shape={sessionStateShapes[state]}
+          text={labelSessionState(session, state, language)}
+        />
+      ),
+      opens: formatShortDate(toLocalDate(session.opensAt)),
+      closes: formatDateTime(session.closesAt, language),
+      turnout: box && state !== "called" && (
+        <span class="date">{messages.show.turnoutOf(box.cast, box.members)}</span>
+      ),
+    };
+  };
+  const isOver = ({ state }: SessionSummary) =>
+    Number(state === "announced" || state === "cancelled");
   return (
     <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
       <SilentVoteNotices votes={silentVotes} />
-      {ownVotes.map((session) => (
-        <OwnBallotForm sessionId={session.id} title={session.title} />
-      ))}
-      {seasons.length === 0 && (
-        <p class="empty">{isOnlyPage ? messages.none : messages.noneOnPage}</p>
-      )}
-      {seasons.map(({ season, sessions, openable }) => (
-        <section aria-labelledby={season.id}>
-          <h2 id={season.id}>{season.name}</h2>
-          <DataTable
-            caption={season.name}
-            captionHidden
-            empty={messages.noneInSeason}
-            columns={[
-              { key: "title", title: messages.columns.title },
-              { key: "body", title: messages.columns.body },
-              { key: "closes", title: messages.columns.closes },
-              { key: "state", title: messages.columns.state },
-            ]}
-            rows={sessions.map((session) => ({
-              title: <a href={routes.session(session.id)}>{session.title}</a>,
-              body: session.bodyName,
-              closes: formatDateTime(session.closesAt, language),
-              state: (
-                <StateTag
-                  shape={sessionStateShapes[sessionDisplayState(session, now)]}
-                  text={labelSessionState(session, sessionDisplayState(session, now), language)}
-                />
-              ),
-            }))}
-          />
-          {openable.map(({ kind, name, hasWaitingNominations }) => (
-            <div class="acts">
-              <span>{hasWaitingNominations ? messages.waits : messages.noneWaits}</span>
-              {hasWaitingNominations && (
-                <ButtonLink
-                  kind="secondary"
-                  href={`${routes.newSession()}?season=${season.id}&body=${kind}`}
-                >
-                  {messages.open(name)}
-                </ButtonLink>
-              )}
-            </div>
-          ))}
-        </section>
-      ))}
+      <OwnTasks {...props} />
+      <h2>{messages.all}</h2>
+      <DataTable
+        caption={messages.all}
+        captionHidden
+        empty={isOnlyPage ? messages.none : messages.noneOnPage}
+        columns={[
+          { key: "title", title: messages.columns.title },
+          { key: "state", title: messages.columns.state },
+          { key: "opens", title: messages.show.opens },
+          { key: "closes", title: messages.columns.closes },
+          { key: "turnout", title: messages.show.turnout },
+        ]}
+        rows={seasons
+          .flatMap(({ season, sessions }) => sessions.map((session) => ({ season, session })))
+          .toSorted((one, other) => isOver(one.session) - isOver(other.session))
+          .map(({ session, season }) => toRow(session, season))}
+      />
       {earlierUrl !== undefined && (
         <p>
           <a href={earlierUrl}>{messages.earlier}</a>
@@ -133,6 +128,52 @@ export const SessionsPage = ({
         </ul>
       </details>
     </Layout>
+  );
+};
+
+/** The viewer's ballots, then the votes that they can open. */
+const OwnTasks = ({ seasons, ownVotes = [] }: Props) => {
+  const { language } = usePageContext();
+  const messages = sessionMessages[language];
+  const ballot = ownBallotMessages[language];
+  const toOpen = seasons.flatMap(({ season, openable }) =>
+    openable.filter((body) => body.hasWaitingNominations).map((body) => ({ season, ...body })),
+  );
+  const kindAt = (index: number) => (index === 0 ? "primary" : "secondary");
+  return ownVotes.length + toOpen.length === 0 ? null : (
+    <ul class="home-tasks">
+      {ownVotes.map(({ id, title, closesAt }, index) => (
+        <li>
+          <div>
+            <h2>{`${ballot.title}: ${title}`}</h2>
+            <p>{ballot.lead}</p>
+          </div>
+          <p>{`${messages.columns.closes} ${formatDateTime(closesAt, language)}`}</p>
+          <form method="post" action={routes.sessionBallot(id)}>
+            <CsrfField />
+            <Button kind={kindAt(index)}>{ballot.open}</Button>
+          </form>
+        </li>
+      ))}
+      {toOpen.map(({ season, kind, name }, index) => (
+        <li>
+          <div>
+            <h2>{season.name}</h2>
+            <p>{name}</p>
+          </div>
+          <p>{messages.waits}</p>
+          <ButtonLink
+            kind={kindAt(ownVotes.length + index)}
+            href={`${routes.newSession()}?season=${season.id}&body=${kind}`}
+          >
+            {messages.open}
+            <span class="hidden">
+              : {season.name}, {name}
+            </span>
+          </ButtonLink>
+        </li>
+      ))}
+    </ul>
   );
 };
 

@@ -62,9 +62,10 @@ describe("cancelling a decision", () => {
       const query = new URLSearchParams({ season: nomination.seasonId });
       const request = aPageRequest({ path: "/decisions", query }, viewer);
       const { body } = await listDecisions(deps, { ...request, viewer });
-      return parse(String(body)).querySelector("#cancelled ~ table")?.innerHTML ?? "";
+      const rows = parse(String(body)).querySelectorAll("tbody tr");
+      return rows.map((row) => row.innerHTML).find((html) => html.includes(id)) ?? "";
     };
-    expect(await list()).not.toContain(id);
+    expect(await list()).not.toContain("Nhầm đợt");
     await cancel(id);
     expect(await list()).toContain(`/decisions/${id}`);
     expect(await list()).toContain("Nhầm đợt");

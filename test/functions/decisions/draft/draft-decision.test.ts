@@ -188,12 +188,12 @@ describe("drafting a decision at the desk", () => {
     deps.setNow("2022-12-30T03:00:00.000Z");
     const { page } = await list("season=dot-xuat");
     deps.setNow("2022-11-10T03:00:00.000Z");
-    const [waiting = "", signed = ""] = page.querySelectorAll("table").map((one) => one.text);
-    expect(waiting).toContain("Chờ Chủ tịch ký");
-    expect(waiting).toContain("thứ Năm, 24/11/2022 – quá hạn");
-    expect(signed).toContain("01/QĐ-LMHTXVN");
-    expect(page.querySelector("#signed ~ table a[href^='/decisions/d-']")?.text).toBe(
-      "01/QĐ-LMHTXVN",
+    const rows = page.querySelectorAll("tbody tr").map((one) => one.text);
+    expect(page.querySelectorAll("table")).toHaveLength(1);
+    expect(rows[0]).toMatch(/Chờ Chủ tịch ký, quá hạn.*Hạn ký: thứ Năm, 24\/11\/2022/u);
+    expect(rows.at(-1)).toMatch(/Đã công bố.*Ngày ký: .*01\/QĐ-LMHTXVN/u);
+    expect(page.querySelector("tbody tr:last-child a")?.getAttribute("href")).toBe(
+      `/decisions/${id}`,
     );
     expect(overdue.state).toBe("waiting");
   });

@@ -77,13 +77,14 @@ it("the list does not deny a past session that is on its next page", async () =>
   expect(list?.text).toContain("Các đợt xét ở trang này không có phiên");
 });
 
-it("the home page and the list are the same before and after voting", async () => {
+it("the home page and the list are the same before and after voting, but for the turnout", async () => {
   await startCouncilVote();
   const html = async () => (await memberPages()).slice(0, 2).map((page) => page.html);
   const before = await html();
   await deps.cast(member, agreeTo(1));
   expect(await deps.ballotBoxes.find(id, 1)).toMatchObject({ cast: 1 });
-  expect(await html()).toEqual(before);
+  expect(before[1]).toContain(">0 trên ");
+  expect(await html()).toEqual(before.map((page) => page.replace(">0 trên ", ">1 trên ")));
   deps.setNow("2022-10-16T10:00:01.000Z");
   expect(await deps.rows(member)).toEqual([]);
 });

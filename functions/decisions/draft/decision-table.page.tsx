@@ -1,0 +1,147 @@
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { SelectField } from "../../platform/components/forms/field.tsx";
+import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
+import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { decisionLabel, formatCancellationReason } from "../document/decision-names.rules.ts";
+import { decisionDetailMessages } from "../record/decision.messages.ts";
+import { formatSigner } from "../sign/signer.rules.ts";
+import { decisionLegalStatus, unrevokedAwardees } from "../archive/legal-status.rules.ts";
+import { decisionListMessages } from "../record/decisions.messages.ts";
+import { PageLinks } from "../../platform/components/page-links.tsx";
+
+type Props = {
+  readonly now: string;
+  readonly waiting: readonly Decision[];
+  readonly nextWaiting: string | undefined;
+  readonly seasons: readonly Season[];
+  readonly season: Season | undefined;
+  readonly signed: readonly Decision[];
+  readonly cancelled: readonly Decision[];
+  readonly earlierHref: string | undefined;
+};
+
+const stateShapes: Readonly<Record<Decision["state"], IconName>> = {
+  waiting: "half",
+  approved: "dot",
+  numbered: "dot",
+  issued: "dot",
+  published: "tick",
+  cancelled: "cross",
+};
+
+/** Lists every decision in progress, then a season's issued and cancelled ones. */
+export const DecisionTable = (props: Props) => {
+  const { seasons, season, signed, cancelled, waiting, earlierHref, now } = props;
+  const messages = decisionListMessages[usePageContext().language];
+  return (
+    <>
+      <h2 id="signed">{messages.all}</h2>
+      {seasons.length > 1 && (
+        <FilterRow action={routes.decisions()} label={messages.filter}>
+          <SelectField
+            name="season"
+            label={messages.season}
+            value={season?.id}
+            options={seasons.map(({ id, name }) => ({ value: id, label: name }))}
+          />
+        </FilterRow>
+      )}
+      <DataTable
+        caption={messages.all}
+        captionHidden
+        empty={messages.none}
+        columns={[
+          { key: "award", title: messages.award },
+          { key: "state", title: messages.state },
+          { key: "date", title: messages.day },
+          { key: "number", title: messages.number },
+        ]}
+        rows={[...waiting, ...signed, ...cancelled].map((decision) => ({
+          award: <Subject decision={decision} />,
+          state: <State decision={decision} now={now} />,
+          date: <Day decision={decision} />,
+          number: decision.number !== undefined && <Numbered decision={decision} />,
+        }))}
+      />
+      <PageLinks next={props.nextWaiting} parameter="waiting" label={messages.waitingTitle} />
+      {earlierHref !== undefined && (
+        <p>
+          <a href={earlierHref}>{messages.earlier}</a>
+        </p>
+      )}
+    </>
+  );
+};
+
+type CellProps = { readonly decision: Decision };
+
+const Subject = ({ decision }: CellProps) => {
+  const { language } = usePageContext();
+  return (
+    <>
+      <a href={routes.decision(decision.id)}>{decisionLabel(decision, language)}</a>{" "}
+      <span class="facts">{formatAwardeeCount(decision.awardees, language)}</span>
+    </>
+  );
+};
+
+const State = ({ decision, now }: CellProps & { readonly now: string }) => {
+  const { language } = usePageContext();
+  const { states, late } = decisionListMessages[language];
+  const { state, cancelled } = decision;
+  if (state === "waiting" && signatureDue(decision) < now)
+    return <StateTag shape="alert" text={`${states.waiting}, ${late}`} />;
+  const note =
+    state === "published"
+      ? decisionDetailMessages[language].standings[decisionLegalStatus(decision)]
+      : cancelled && formatCancellationReason(cancelled, language);
+  return (
+    <>
+      <StateTag shape={stateShapes[state]} text={states[state]} />{" "}
+      {note !== undefined && <span class="facts">{note}</span>}
+    </>
+  );
+};
+
+const Day = ({ decision }: CellProps) => {
+  const { language } = usePageContext();
+  const messages = decisionListMessages[language];
+  const { approval, cancelled, date } = decision;
+  const [label, day] = cancelled
+    ? [messages.cancelledOn, toLocalDate(cancelled.at)]
+    : approval
+      ? [messages.date, date ?? toLocalDate(approval.at)]
+      : [messages.due, toLocalDate(signatureDue(decision))];
+  return (
+    <>
+      <span>{`${label}: ${formatLongDate(day, language)}`}</span>{" "}
+      {approval && !cancelled && <span class="facts">{formatSigner(approval)}</span>}
+    </>
+  );
+};
+
+const Numbered = ({ decision }: CellProps) => {
+  const { id, state, number = 0, amends } = decision;
+  const count = unrevokedAwardees(decision).length;
+  return (
+    <>
+      <strong class="date">{formatDecisionNumber(number)}</strong>
+      {state === "published" && !amends && count > 0 && (
+        <div class="file-link">
+          <a href={routes.decisionCertificatesPdf(id)}>
+            {decisionListMessages[usePageContext().language].certificates(count)}
+            <span class="hidden"> – {formatDecisionNumber(number)}</span>
+          </a>
+        </div>
+      )}
+    </>
+  );
+};

@@ -1,0 +1,410 @@
+import { maxReminders, maxStandInDays } from "../../../schemas/catalogue/reminder-policy.ts";
+import { revisionWorkingDays, stages } from "../../../schemas/catalogue/stages.ts";
+import { maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+import type { HelpRole } from "../../platform/site/navigation.rules.ts";
+
+/** A step or a question, with the page on which it is done. */
+export type HelpEntry = readonly [title: string, text: string, link?: HelpLink];
+type HelpLink = readonly [label: string, href: string];
+
+type Guide = {
+  readonly audience: string;
+  readonly title: string;
+  readonly steps: readonly [HelpEntry, HelpEntry, HelpEntry];
+  readonly questions: readonly HelpEntry[];
+};
+type Guides = Readonly<Record<HelpRole, Guide>>;
+
+const maxMegabytes = maxDossierFileBytes / 1024 ** 2;
+const provinceDays = stages["province-review"].workingDays;
+const deskDays = stages.appraisal.workingDays;
+const signingDays = stages.decision.workingDays;
+
+const vi: Guides = {
+  officer: {
+    audience: "hợp tác xã",
+    title: "Cách nộp hồ sơ",
+    steps: [
+      [
+        "Chọn hình thức khen thưởng",
+        "Ở trang",
+        ["Đề nghị khen thưởng mới", routes.newNomination()],
+      ],
+      [
+        "Tải lên giấy tờ đã có",
+        "Tệp Word (.docx), PDF hoặc ảnh chụp. Chưa có báo cáo, tờ trình thì hệ thống soạn giúp.",
+      ],
+      ["Xem lại rồi nộp", "Khi có kết quả hoặc cần bổ sung, ông/bà nhận được thư điện tử."],
+    ],
+    questions: [
+      [
+        "Hồ sơ của tôi đang ở đâu?",
+        "Đầu mỗi hồ sơ ghi nơi đang xét và hạn trả lời. Ông/bà mở hồ sơ từ trang",
+        ["Việc của tôi", routes.home()],
+      ],
+      [
+        "Hồ sơ bị trả lại thì làm gì?",
+        `Ông/bà có ${revisionWorkingDays} ngày làm việc để sửa những mục ghi “Cần sửa” rồi nộp lại. Giấy tờ đã nộp vẫn được giữ.`,
+      ],
+      [
+        "Hội đồng đề nghị bổ sung?",
+        "Ông/bà mở đường dẫn trong thư, viết trả lời và gửi kèm tệp trước khi phiên bỏ phiếu đóng. Không phải nộp lại hồ sơ.",
+      ],
+      [
+        "Không tải được tệp lên?",
+        `Mỗi tệp tối đa ${maxMegabytes} MB. Tệp Word cũ (.doc) cần lưu lại thành .docx hoặc PDF.`,
+      ],
+      [
+        "Chưa có mã đăng nhập?",
+        "Xin xem mục Thư rác. Nếu đã đổi địa chỉ thư, xin báo Liên minh HTX tỉnh.",
+      ],
+    ],
+  },
+  reviewer: {
+    audience: "người thẩm định",
+    title: "Cách thẩm định hồ sơ",
+    steps: [
+      ["Mở đường dẫn trong thư", "Một thư liệt kê mọi hồ sơ đang chờ ông/bà. Không cần đăng nhập."],
+      ["Đọc hồ sơ", "Với hồ sơ nộp lại, đầu trang ghi những gì đơn vị đã sửa."],
+      [
+        "Cho ý kiến",
+        "Đồng ý, trả lại để sửa, hoặc không đồng ý. Đơn vị đọc được lý do ông/bà ghi.",
+      ],
+    ],
+    questions: [
+      [
+        "Tôi có bao nhiêu ngày?",
+        `Liên minh HTX tỉnh có ${provinceDays} ngày làm việc, Ban Tổ chức cán bộ có ${deskDays}. Quá hạn, hồ sơ không tự được đồng ý.`,
+      ],
+      [
+        "Chỉ cần hỏi thêm một ý?",
+        "Ông/bà hỏi đơn vị ngay từ trang thẩm định, không phải trả lại hồ sơ. Hạn thẩm định không đổi.",
+      ],
+      [
+        "Tỉnh thẩm định xong thì làm gì?",
+        "Mỗi đợt xét, tỉnh gửi một tờ trình cho các hồ sơ đã đồng ý, ở trang",
+        ["Tờ trình", routes.submissions()],
+      ],
+      [
+        "Không tìm thấy thư?",
+        "Ông/bà đăng nhập rồi mở hồ sơ từ trang",
+        ["Việc của tôi", routes.home()],
+      ],
+      [
+        "Tôi sắp vắng mặt?",
+        `Ông/bà cử được người làm thay trong tối đa ${maxStandInDays} ngày, ở trang`,
+        ["Cử người làm thay", routes.standIn()],
+      ],
+    ],
+  },
+  voter: {
+    audience: "người bỏ phiếu",
+    title: "Cách bỏ phiếu",
+    steps: [
+      ["Mở đường dẫn trong thư mời", "Đường dẫn là của riêng ông/bà; xin đừng chuyển cho ai."],
+      ["Cho ý kiến từng đề nghị", "Hồ sơ mở được ngay trên lá phiếu."],
+      ["Xem lại rồi bỏ phiếu", "Phiếu đã bỏ không sửa được. Ông/bà nhận một mã biên nhận."],
+    ],
+    questions: [
+      [
+        "Có ai biết tôi chọn gì không?",
+        "Không trang nào cho biết ông/bà chọn gì. Khi phiên đang mở, mọi người chỉ thấy số phiếu đã bỏ.",
+      ],
+      [
+        "Hồ sơ thiếu giấy tờ?",
+        "Ở Hội đồng, ông/bà gửi “Đề nghị đơn vị bổ sung” ngay trên lá phiếu, không ghi tên. Muốn chờ trả lời thì xin chưa bỏ phiếu.",
+      ],
+      [
+        "Tôi không dự được?",
+        "Nếu quy chế của phiên cho phép, lá phiếu có đường dẫn để cử người bỏ phiếu thay.",
+      ],
+      [
+        "Không tìm thấy thư mời?",
+        "Ông/bà đăng nhập rồi mở lá phiếu từ trang",
+        ["Việc của tôi", routes.home()],
+      ],
+      [
+        "Phiếu của tôi đã được tính chưa?",
+        "Sau khi công bố kết quả, ông/bà nhập mã biên nhận ở trang",
+        ["Kiểm tra phiếu", routes.receipts()],
+      ],
+    ],
+  },
+  signer: {
+    audience: "người ký",
+    title: "Cách ký quyết định",
+    steps: [
+      ["Mở đường dẫn trong thư trình ký", "Chỉ ký được qua đường dẫn này."],
+      ["Đọc dự thảo", "Trang ký có số phiếu, hồ sơ, biên bản và toàn văn quyết định."],
+      ["Ký, hoặc trả lại", "Ký xong, quyết định được cấp số, đóng dấu và công bố."],
+    ],
+    questions: [
+      [
+        "Tôi có bao nhiêu ngày?",
+        `Ông/bà có ${signingDays} ngày làm việc. Quá hạn, quyết định không tự được ban hành.`,
+      ],
+      [
+        "Dự thảo có chỗ chưa đúng?",
+        "Ông/bà trả lại và ghi lý do. Ban Tổ chức cán bộ lập dự thảo mới.",
+      ],
+      [
+        "Không tìm thấy thư?",
+        "Ông/bà đăng nhập rồi yêu cầu gửi lại đường dẫn ở trang",
+        ["Chờ ký", routes.toSign()],
+      ],
+      [
+        "Ký rồi mới thấy sai?",
+        "Quyết định đã ban hành không sửa được. Ban Tổ chức cán bộ trình một quyết định đính chính, sửa đổi hoặc thu hồi.",
+      ],
+    ],
+  },
+  administrator: {
+    audience: "người quản trị",
+    title: "Cách theo dõi và gỡ vướng",
+    steps: [
+      [
+        "Xem việc đang chờ",
+        "Việc bị vướng và quá hạn ở đầu trang",
+        ["Việc của tôi", routes.home()],
+      ],
+      [
+        "Gỡ hồ sơ bị vướng",
+        "Mỗi dòng ghi ai chưa làm gì, kèm nút để xử lý, ở trang",
+        ["Hồ sơ đang xét", routes.desk()],
+      ],
+      [
+        "Giữ danh bạ luôn đúng",
+        "Vai trò, địa chỉ thư, cụm và đợt xét ở trang",
+        ["Danh bạ", routes.registry()],
+      ],
+    ],
+    questions: [
+      [
+        "Có người gọi hỏi hồ sơ?",
+        "Ông/bà gõ mã hồ sơ hoặc tên đơn vị vào ô tìm ở đầu trang. Hồ sơ ghi ai đang giữ, từ bao giờ, và cách liên hệ.",
+      ],
+      [
+        "Nhắc rồi mà chưa có trả lời?",
+        `Mỗi việc được nhắc tối đa ${maxReminders} lần, tính cả thư tự động. Sau đó xin gọi điện, hoặc chuyển việc cho người khác.`,
+      ],
+      [
+        "Có người chuyển công tác?",
+        "Ông/bà chuyển vai trò trong danh bạ; việc đang chờ theo sang người mới. Một số vai trò cần người quản trị thứ hai đồng ý.",
+      ],
+      [
+        "Thư không tới nơi?",
+        "Trang hồ sơ ghi kết quả gửi từng thư. Ông/bà sửa địa chỉ trong danh bạ rồi nhắc lại.",
+      ],
+      [
+        "Đơn vị lỡ hạn nộp?",
+        "Bản nháp vẫn được giữ. Nếu đợt xét được gia hạn trong danh bạ, đơn vị nộp được ngay.",
+      ],
+    ],
+  },
+};
+
+const en: Guides = {
+  officer: {
+    audience: "cooperatives",
+    title: "How to submit a dossier",
+    steps: [
+      ["Choose the award", "On the page", ["New nomination", routes.newNomination()]],
+      [
+        "Upload the documents that you have",
+        "Word files (.docx), PDFs or photos. A missing report or submission letter can be generated.",
+      ],
+      ["Check and submit", "You get an email with the result, or with what is missing."],
+    ],
+    questions: [
+      [
+        "Where is my dossier?",
+        "The top of each dossier says who has it and until when. Open it from",
+        ["My tasks", routes.home()],
+      ],
+      [
+        "What if it is returned?",
+        `You have ${revisionWorkingDays} working days to change the parts marked “To correct” and submit again. Your documents are kept.`,
+      ],
+      [
+        "What if the council asks for more?",
+        "Open the link in the email, and send your answer and files before the vote closes. You do not submit the dossier again.",
+      ],
+      [
+        "Why does a file not upload?",
+        `A file may have up to ${maxMegabytes} MB. Save an old Word file (.doc) as .docx or PDF.`,
+      ],
+      [
+        "Where is my sign-in code?",
+        "Look in your spam folder. If your address has changed, tell the provincial alliance.",
+      ],
+    ],
+  },
+  reviewer: {
+    audience: "reviewers",
+    title: "How to review a dossier",
+    steps: [
+      [
+        "Open the link in the email",
+        "One email lists every dossier that waits for you. You do not have to sign in.",
+      ],
+      [
+        "Read the dossier",
+        "If it was submitted again, the page starts with what the unit changed.",
+      ],
+      [
+        "Answer",
+        "Approve it, return it for correction, or reject it. The unit can read your reason.",
+      ],
+    ],
+    questions: [
+      [
+        "How many days do I have?",
+        `A provincial alliance has ${provinceDays} working days, and the national desk ${deskDays}. A missed deadline approves nothing.`,
+      ],
+      [
+        "What if I have just one question?",
+        "Ask the unit from the review page, without returning the dossier. Your deadline stays the same.",
+      ],
+      [
+        "What follows a province’s review?",
+        "The province sends one submission per season for the approved dossiers, on the page",
+        ["Submissions", routes.submissions()],
+      ],
+      [
+        "What if I cannot find the email?",
+        "Sign in and open the dossier from",
+        ["My tasks", routes.home()],
+      ],
+      [
+        "What if I will be away?",
+        `Someone can act for you for up to ${maxStandInDays} days. Use the page`,
+        ["Name a stand-in", routes.standIn()],
+      ],
+    ],
+  },
+  voter: {
+    audience: "voters",
+    title: "How to vote",
+    steps: [
+      ["Open the link in your invitation", "The link is yours alone. Do not forward it."],
+      ["Answer for each nominee", "Each dossier opens on the ballot itself."],
+      ["Review and cast", "A cast ballot cannot be changed. You get a receipt code."],
+    ],
+    questions: [
+      [
+        "Can anyone see my choices?",
+        "No page shows your choices. While the vote is open, people see only how many ballots were cast.",
+      ],
+      [
+        "What if a document is missing?",
+        "In the council, you can ask the unit from the ballot, without being named. If you want to wait for the answer, do not vote yet.",
+      ],
+      [
+        "What if I cannot attend?",
+        "If the vote’s rules allow a deputy, the ballot has a link to name one.",
+      ],
+      [
+        "What if I cannot find the invitation?",
+        "Sign in and open your ballot from",
+        ["My tasks", routes.home()],
+      ],
+      [
+        "Was my ballot counted?",
+        "Once the result is announced, enter your receipt code on the page",
+        ["Check a ballot", routes.receipts()],
+      ],
+    ],
+  },
+  signer: {
+    audience: "signers",
+    title: "How to sign a decision",
+    steps: [
+      ["Open the link in the email", "A decision can be signed only through this link."],
+      [
+        "Read the draft",
+        "The page has the votes, the dossiers, the minutes and the whole decision.",
+      ],
+      ["Sign it, or send it back", "A signed decision is numbered, sealed and published."],
+    ],
+    questions: [
+      [
+        "How many days do I have?",
+        `You have ${signingDays} working days. A missed deadline issues nothing.`,
+      ],
+      [
+        "What if the draft is wrong?",
+        "Send it back with your reason. The desk prepares a new draft.",
+      ],
+      [
+        "What if I cannot find the email?",
+        "Sign in and ask for a new link on the page",
+        ["To sign", routes.toSign()],
+      ],
+      [
+        "What if I find a mistake after signing?",
+        "An issued decision never changes. The desk drafts another that corrects, changes or revokes it.",
+      ],
+    ],
+  },
+  administrator: {
+    audience: "administrators",
+    title: "How to keep dossiers moving",
+    steps: [
+      ["See what waits", "Stalled and overdue work comes first in", ["My tasks", routes.home()]],
+      [
+        "Help a stalled dossier",
+        "Each row says who has not done what, and has the button that helps, on",
+        ["the board", routes.desk()],
+      ],
+      [
+        "Keep the registry right",
+        "Roles, email addresses, clusters and seasons are in",
+        ["the registry", routes.registry()],
+      ],
+    ],
+    questions: [
+      [
+        "What if someone phones about a dossier?",
+        "Type its reference or the unit’s name into the search field at the top. The dossier’s page says who has it, since when, and how to reach them.",
+      ],
+      [
+        "What if reminders get no answer?",
+        `A task gets at most ${maxReminders} reminders, including automatic ones. Then phone, or hand the work to someone else.`,
+      ],
+      [
+        "What if someone leaves?",
+        "Hand over their role in the registry, and their waiting work follows. Some roles need a second administrator’s approval.",
+      ],
+      [
+        "What if an email does not arrive?",
+        "The dossier’s page has each email’s delivery result. Correct the address in the registry, then send a reminder.",
+      ],
+      [
+        "What if a unit missed the deadline?",
+        "Its draft is kept. Once the season is extended in the registry, the unit can submit it.",
+      ],
+    ],
+  },
+};
+
+export const helpMessages = defineMessages({
+  vi: {
+    guides: vi,
+    helpFor: "Trợ giúp cho",
+    questions: "Câu hỏi thường gặp",
+    more: "Cần hỏi thêm",
+    phoneLead: "Xin gọi Ban Tổ chức cán bộ và đọc mã ở đầu hồ sơ, ví dụ 26-0412.",
+    phone: (line: string) => `Gọi ${line}`,
+  },
+  en: {
+    guides: en,
+    helpFor: "Help for",
+    questions: "Common questions",
+    more: "Anything else",
+    phoneLead:
+      "Phone the Organisation and Personnel Board, and read out the reference at the top of the dossier, such as 26-0412.",
+    phone: (line) => `Phone ${line}`,
+  },
+});

@@ -1,0 +1,45 @@
+import { expect, it } from "vitest";
+import { helpRoleFor, helpRoles } from "../../../../functions/platform/site/navigation.rules.ts";
+import { showHelp } from "../../../../functions/work/help/show-help.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
+
+const open = async (role: string, language: "en" | "vi" = "vi") => {
+  const request = aSignedInRequest(signedInAs("hoa"), { params: { role } });
+  const pageContext = { ...request.pageContext, language, helpLine: "024 0000 0000 (số mẫu)" };
+  return parsePage(await showHelp({ ...request, pageContext }));
+};
+
+it.each(helpRoles)("gives the %s three steps, a few questions and a phone number", async (role) => {
+  for (const language of ["vi", "en"] as const) {
+    const { html, links } = await open(role, language);
+    expect(html.match(/class="node"/gu)).toHaveLength(3);
+    expect(html.match(/<details/gu)?.length).toBeLessThanOrEqual(5);
+    const hrefs = links.map(({ href }) => href);
+    expect(hrefs.filter((href) => href.startsWith("tel:"))).toEqual(["tel:02400000000"]);
+    expect(hrefs.filter((href) => href.startsWith("/help/"))).toHaveLength(4);
+  }
+});
+
+it("states the catalogue's numbers, and is linked from the header", async () => {
+  const { text, html } = await open("officer");
+  expect(text).toMatch(/10 ngày làm việc.*tối đa 20 MB/u);
+  expect(html).toContain('<a class="to-help" href="/help/officer">Trợ giúp</a>');
+});
+
+it("has no page for an unknown role", async () => {
+  await expect(open("constructor")).rejects.toMatchObject({ name: "NotFound" });
+});
+
+it.each([
+  ["/", undefined, "officer"],
+  ["/sign-in", undefined, "officer"],
+  ["/review/abc/n-1/x", undefined, "reviewer"],
+  ["/ballot/abc", undefined, "voter"],
+  ["/sign/abc", undefined, "signer"],
+  ["/", "lan", "reviewer"],
+  ["/nominations", "desk", "administrator"],
+])("on %s, gives %s the help of the %s", (path, who, role) => {
+  expect(helpRoleFor({ path, ...(who && { viewer: signedInAs(who) }) })).toBe(role);
+});
