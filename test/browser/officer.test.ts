@@ -32,7 +32,7 @@ it("takes an officer with the papers at hand from the home page to the submissio
   await page.goto("/");
   await click(page.getByRole("link", { name: "Tạo đề nghị mới" }));
   await click(page.getByRole("link", { name: "Bằng khen của Chủ tịch", exact: true }));
-  await click(page.locator("#season"));
+  await click(page.getByLabel("Xét tặng Bằng khen"));
   await click(page.getByRole("button", { name: "Tạo hồ sơ" }));
   const papers = readSampleDossier("htx-cong-bang-po-ko", "MERIT_BCH");
   for (const slot of ["achievement-report", "submission-letter", "minutes"]) {
