@@ -61,6 +61,7 @@ it.each(Object.entries(clicks))(
       await press(page, name);
       seen.push(await page.locator("main").innerText());
     }
+    expect(seen.join()).not.toMatch(/\([\dA-F]{5}\)|tham quan [\dA-F]{6}/u);
     const councilBallot = seen[names.length - 6];
     expect(councilBallot).toMatch(/Cluster: 4 of 4 agreed|Cụm: 4\/4 phiếu/);
     expect(seen.at(-2)).toMatch(/11 of 11 agreed|11\/11 phiếu đồng ý/);
@@ -135,6 +136,16 @@ it("is finished by six presses without script, after two returns and after leavi
   await press(page, "Start again");
   expect(await currentStep(page)).toBe("Step 1 of 6");
   expect((await page.goto(awardUrl))?.status()).toBe(200);
+}, 600_000);
+
+it("leads back to the tour from its stalled example", async () => {
+  await using visit = await openBrowserPage(browser, host.url, { locale: "en-US" });
+  const { page } = visit;
+  await page.goto("/_local/tour");
+  await press(page, "Trace a stalled dossier");
+  expect(await findPageFaults(page)).toEqual([]);
+  await page.getByRole("link", { name: "Back to the tour" }).click();
+  expect(await currentStep(page)).toBe("Step 1 of 6");
 }, 600_000);
 
 it.each(["", "/mail", "/sign-in", "/executions"])(

@@ -4,6 +4,7 @@ import { pollUntil } from "./browser.ts";
 
 const ReceivedMail = z.object({
   id: z.string(),
+  mailId: z.string().optional(),
   to: z.string(),
   subject: z.string(),
   text: z.string(),
@@ -64,8 +65,8 @@ export const waitForEmailedLinks = (
   });
 
 /**
- * Waits for an email to `address` that contains `containing` and a link of the given kind. Returns
- * the link's path.
+ * Waits for an email to `address` with a link of the given kind, whose text or id contains
+ * `containing`. Returns the link's path.
  */
 export const waitForEmailedLink = (
   baseUrl: string,
@@ -79,7 +80,7 @@ export const waitForEmailedLink = (
       const link = findLinkPath(mail, kind);
       if (
         link !== undefined &&
-        (mail.subject + mail.text).replaceAll(/\s+/g, " ").includes(containing)
+        `${mail.mailId} ${mail.subject} ${mail.text}`.replaceAll(/\s+/g, " ").includes(containing)
       ) {
         return link;
       }

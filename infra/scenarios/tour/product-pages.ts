@@ -49,7 +49,10 @@ export function addTourToPage(
 ): Reply {
   if (reply.headers["content-type"]?.startsWith("text/html") !== true) return reply;
   const html = reply.body.toString();
-  const radio = request.method === "GET" ? findSampleAnswer(pathOf(request), html, run) : undefined;
+  const radio =
+    request.method === "GET" && run.mode === "on"
+      ? findSampleAnswer(pathOf(request), html, run)
+      : undefined;
   const bar = renderTourBar(readLanguage(request), step);
   return {
     ...reply,

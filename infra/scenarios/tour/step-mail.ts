@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { createBrowser, stableId } from "../demo/browser.ts";
 import { fetchEmailsTo, findLinkPath } from "../demo/mailbox.ts";
 import { actors, type Progress, type StepName } from "./progress.ts";
 import type { TourRun } from "./tour-run.ts";
@@ -19,11 +19,9 @@ export type StepMail = {
   readonly link: string | undefined;
 };
 
-/** The title of a vote. Its code covers the stage's start, because a returned dossier is voted on again. */
-export function sessionTitle(run: TourRun, step: StepName, since: string): string {
-  const code = createHash("sha256").update(`${run.seasonId} ${step} ${since}`).digest("hex");
-  return `Bình xét Cờ thi đua năm 2022 (${code.slice(0, 5).toUpperCase()})`;
-}
+/** The id of a vote covers the stage's start, because a returned dossier is voted on again. */
+export const tourSessionId = (run: TourRun, step: StepName, since: string): string =>
+  stableId("s", `${run.seasonId} ${step} ${since}`);
 
 /** Finds the newest email that asks the visitor's person to do the current step. */
 export async function findStepMail(
@@ -34,13 +32,24 @@ export async function findStepMail(
   if (step === undefined || !nomination || nomination.state === "draft") return undefined;
   const mails = await fetchEmailsTo(baseUrl, actors[step], { limit: 100 });
   const kind = step === "submit" ? undefined : linkKinds[step];
-  const about = kind === "ballot" ? sessionTitle(run, step, nomination.since) : run.seasonName;
-  return mails
-    .map((mail) => ({ ...mail, link: kind && findLinkPath(mail, kind) }))
-    .find(({ subject, text, link, at }) => {
-      // A reviewer has one email for all their dossiers.
-      if (kind === "review") return link !== undefined;
-      if (!(subject + text).replaceAll(/\s+/g, " ").includes(about)) return false;
-      return kind === undefined ? at >= nomination.since : link !== undefined;
-    });
+  const isAbout = async ({
+    mailId = "",
+    at,
+    link,
+  }: StepMail & { readonly mailId?: string | undefined }) => {
+    if (kind === undefined) return mailId.includes(run.nominationId) && at >= nomination.since;
+    if (link === undefined) return false;
+    // A reviewer has one email for all their dossiers.
+    if (kind === "review") return true;
+    if (kind === "ballot") return mailId.includes(tourSessionId(run, step, nomination.since));
+    // Only its page tells whom a decision lists. That of a draft which was sent back lists nobody.
+    if (at < nomination.since) return false;
+    const { links } = await createBrowser(baseUrl).open(link);
+    return links.some(({ href }) => href.endsWith(`/nominations/${run.nominationId}`));
+  };
+  for (const received of mails) {
+    const mail = { ...received, link: kind && findLinkPath(received, kind) };
+    if (await isAbout(mail)) return mail;
+  }
+  return undefined;
 }

@@ -6,11 +6,11 @@ import { submitNomination } from "../demo/steps/nominate.ts";
 import { reviewByLink } from "../demo/steps/reviews.ts";
 import { crossCheckByMail } from "../demo/score.ts";
 import { draftDecision, signByLink } from "../demo/steps/sign.ts";
-import { castByLink, castByMail, demoSessionId, openSession } from "../demo/steps/vote.ts";
+import { castByLink, castByMail, openSession } from "../demo/steps/vote.ts";
 import { actors, type Progress, readProgress, type StepName, waitForNextStep } from "./progress.ts";
-import { findStepMail, sessionTitle } from "./step-mail.ts";
+import { findStepMail, tourSessionId } from "./step-mail.ts";
 import { closeTourSeason, correctTourDossier, draftTourDossier } from "./tour-dossier.ts";
-import { tourAward, tourNomineeId, type TourRun } from "./tour-run.ts";
+import { tourAward, tourNomineeId, tourPath, type TourRun } from "./tour-run.ts";
 import { issueSubmissionByMail } from "../demo/steps/submission.ts";
 
 /* Everything here goes through the product's own pages and emailed links, as other people would. */
@@ -41,8 +41,8 @@ export async function prepareStep(
     return `/nominations/${run.nominationId}/submit`;
   }
   if (step === "province-review") {
-    // The request is found by the season's name, because every run has the same nominee.
-    const nominee = { id: tourNomineeId, name: run.seasonName, province: "Gia Lai" };
+    // The request is found by the nomination's id, because every run has the same nominee.
+    const nominee = { id: tourNomineeId, name: run.nominationId, province: "Gia Lai" };
     await crossCheckByMail(host.url, nominee);
   }
   if (step === "province-review" || step === "appraisal")
@@ -58,30 +58,28 @@ export async function prepareStep(
     await openSession(host.url, {
       ...votes[step],
       season: run.seasonId,
-      title: sessionTitle(run, step, nomination.since),
+      id: tourSessionId(run, step, nomination.since),
+      title: "Bình xét Cờ thi đua năm 2022",
       candidates: ["Diên Hồng"],
       date: toLocalDate(new Date(host.clock.now() + 7 * 86_400_000).toISOString()),
       time: "17:00",
       note: "",
     });
   }
-  const voidLink = step === "decision" ? await redraftIfSentBack(host, run, progress) : undefined;
+  if (step === "decision") await redraftIfSentBack(host, run);
   return pollUntil(`the email of ${step}`, async () => {
     const link = (await findStepMail(host.url, run, progress))?.link;
-    return link === voidLink ? undefined : link;
+    // A decision that was just signed has no email left to wait for.
+    return link ?? ((await readProgress(host.url, run)).step === step ? undefined : tourPath);
   });
 }
 
-/** The desk drafts again after the chairman has sent a draft back. Returns that draft's link. */
-async function redraftIfSentBack(host: Host, run: TourRun, progress: Progress) {
-  const link = (await findStepMail(host.url, run, progress))?.link;
-  if (link === undefined) return undefined;
+/** The desk drafts again after the chairman has sent a draft back. */
+async function redraftIfSentBack(host: Host, run: TourRun): Promise<void> {
   const desk = await signedInBrowser(host.url, demoUsers.desk);
   const { forms } = await desk.open(`/decisions?season=${run.seasonId}`);
-  if (!forms.some(({ fields }) => fields.get("season") === run.seasonId && fields.has("decision")))
-    return undefined;
-  await draftDecision(host.url, demoUsers.desk, run.seasonId, tourAward);
-  return link;
+  if (forms.some(({ fields }) => fields.get("season") === run.seasonId && fields.has("before")))
+    await draftDecision(host.url, demoUsers.desk, run.seasonId, tourAward);
 }
 
 /** Reviewers get one email a day. If it has gone already, theirs is asked for again. */
@@ -107,7 +105,7 @@ async function findReviewPath(host: Host, run: TourRun, progress: Progress, revi
 export async function playStep(host: Host, run: TourRun, progress: Progress): Promise<void> {
   const { step, nomination } = progress;
   const path = await prepareStep(host, run, progress);
-  if (step === undefined || path === undefined) return;
+  if (step === undefined || path === undefined || path === tourPath) return;
   if (step === "submit") {
     const which = nomination?.state === "returned" ? "again" : "first";
     await submitNomination(host.url, run.nominationId, actors.submit, which);
@@ -122,12 +120,12 @@ export async function finishStep(host: Host, run: TourRun, { step, nomination }:
   if (step === undefined) return;
   if (step === "submit") await closeTourSeason(host, run);
   if (isVote(step) && nomination && (await readProgress(host.url, run)).step === step) {
-    const { body, opener, voters } = votes[step];
-    const title = sessionTitle(run, step, nomination.since);
+    const { opener, voters } = votes[step];
+    const id = tourSessionId(run, step, nomination.since);
     const others = voters.filter((voter) => voter !== actors[step]);
-    await Promise.all(others.map((voter) => castByMail(host.url, voter, title, () => "agree")));
+    await Promise.all(others.map((voter) => castByMail(host.url, voter, id, () => "agree")));
     const leader = await signedInBrowser(host.url, opener);
-    const path = `/sessions/${demoSessionId(run.seasonId, body, title)}/close`;
+    const path = `/sessions/${id}/close`;
     const page = await leader.open(path);
     const form = page.forms.find(({ action }) => new URL(action).pathname === path);
     if (form) await leader.send(page, (one) => one === form);

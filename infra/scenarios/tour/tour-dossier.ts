@@ -32,7 +32,7 @@ const today = (host: Host) => toLocalDate(new Date(host.clock.now()).toISOString
 function saveTourSeason(host: Host, run: TourRun, closes: string) {
   const season = {
     id: run.seasonId,
-    name: run.seasonName,
+    name: `Cờ thi đua năm ${year} (tham quan)`,
     kind: "annual",
     year,
     campaignId: "kinh-te-tap-the-2021-2025",

@@ -122,7 +122,7 @@ export function renderTourBar(language: Language, step: StepName | undefined): M
   const messages = tourMessages[language];
   const place = step && `: ${messages.stepOf(stepNames.indexOf(step) + 1).toLowerCase()}`;
   return markup`<aside class="tour-bar" aria-label="${messages.bar}"><div class="bar">
-<a href="${tourPath}">${messages.bar}${place}</a>
+<a href="${tourPath}">${place === undefined ? messages.back : messages.bar + place}</a>
 <p>${step && messages.youAre(nameOf(step))}</p>
 ${step && renderAction("play", messages.play, "plain", step)}${renderAction("leave", messages.leave, "plain")}
 </div></aside>`;

@@ -13,29 +13,36 @@ export const tourAward = "FLAG_VCA";
  */
 export type TourRun = {
   readonly secret: string;
-  /** False after "Leave the tour": product pages then get no bar and no prefilled answers. */
-  readonly isActive: boolean;
+  /**
+   * What product pages get. `on`: the bar and prefilled answers. `aside`: only a way back, from an
+   * example outside the run. `off`, after "Leave the tour": nothing.
+   */
+  readonly mode: "on" | "aside" | "off";
   readonly seasonId: string;
-  readonly seasonName: string;
   readonly nominationId: string;
 };
 
-export function createRun(secret = randomBytes(16).toString("hex"), isActive = true): TourRun {
+export function createRun(
+  secret = randomBytes(16).toString("hex"),
+  mode: TourRun["mode"] = "on",
+): TourRun {
   const code = createHash("sha256").update(secret).digest("hex").slice(0, 6);
   const seasonId = `tham-quan-${code}`;
   return {
     secret,
-    isActive,
+    mode,
     seasonId,
-    seasonName: `Cờ thi đua năm 2022, lượt tham quan ${code.toUpperCase()}`,
     nominationId: demoNominationId(seasonId, tourAward, tourNomineeId),
   };
 }
 
 export function readRun(request: IncomingMessage): TourRun | undefined {
-  const [, secret, mode] = /^([\da-f]{32})\.(on|off)$/.exec(readCookie(request, "tour")) ?? [];
-  return secret === undefined ? undefined : createRun(secret, mode === "on");
+  const [, secret, mode] =
+    /^([\da-f]{32})\.(on|aside|off)$/.exec(readCookie(request, "tour")) ?? [];
+  return secret === undefined
+    ? undefined
+    : createRun(secret, mode === "on" || mode === "aside" ? mode : "off");
 }
 
-export const runCookie = ({ secret, isActive }: TourRun): string =>
-  `tour=${secret}.${isActive ? "on" : "off"}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`;
+export const runCookie = ({ secret, mode }: TourRun): string =>
+  `tour=${secret}.${mode}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`;

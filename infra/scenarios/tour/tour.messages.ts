@@ -74,6 +74,7 @@ const vi = {
   wholeMail: "Toàn văn thư",
   play: "Làm bước này giúp tôi",
   restart: "Bắt đầu lại",
+  back: "Về trang tham quan",
   leave: "Thôi tham quan",
   bar: "Tham quan",
   issued: {
@@ -178,6 +179,7 @@ const en: typeof vi = {
   wholeMail: "The email as sent, in Vietnamese",
   play: "Do this step for me",
   restart: "Start again",
+  back: "Back to the tour",
   leave: "Leave the tour",
   bar: "Tour",
   issued: {

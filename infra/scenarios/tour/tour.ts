@@ -61,10 +61,14 @@ export function createTour(host: Host): HostExtension {
     const form = new URLSearchParams((await readLimitedBody(request))?.toString());
     const action = form.get("action") ?? "";
     const run = createRun(action === "restart" ? undefined : readRun(request)?.secret);
-    const goTo = async (path: string, signInAs?: string, isActive = true): Promise<Reply> => ({
+    const goTo = async (
+      path: string,
+      signInAs?: string,
+      mode: TourRun["mode"] = "on",
+    ): Promise<Reply> => ({
       ...seeOther(path),
       cookies: [
-        runCookie({ ...run, isActive }),
+        runCookie({ ...run, mode }),
         ...(signInAs === undefined ? [] : await fetchSessionCookies(host, signInAs)),
       ],
     });
@@ -84,9 +88,9 @@ export function createTour(host: Host): HostExtension {
         case "award":
           return goTo(`/nominations/${run.nominationId}`, actors.submit);
         case "trace":
-          return goTo(await findStalledDossier(host), demoUsers.administrator, false);
+          return goTo(await findStalledDossier(host), demoUsers.administrator, "aside");
         case "leave":
-          return goTo("/", undefined, false);
+          return goTo("/", undefined, "off");
         default:
           return problemReply(400, request.headers.accept);
       }
@@ -114,10 +118,11 @@ export function createTour(host: Host): HostExtension {
       if (isFirstVisit(request)) return seeOther(tourPath);
       const run = readRun(request);
       const isPage = request.headers.accept?.includes("text/html") === true;
-      if (!run?.isActive || !isPage) return invokeRoute();
-      const progress = await currentProgress(run);
+      if (!run || run.mode === "off" || !isPage) return invokeRoute();
       // The page is edited below, so it must not be compressed.
       delete request.headers["accept-encoding"];
+      if (run.mode === "aside") return addTourToPage(request, await invokeRoute(), run, undefined);
+      const progress = await currentProgress(run);
       const reply = await invokeRoute();
       if (!finishesStep(request, body, reply, run, progress.step))
         return addTourToPage(request, reply, run, progress.step);

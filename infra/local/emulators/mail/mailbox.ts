@@ -4,6 +4,8 @@ import { parseMailHeaders } from "./outgoing.ts";
 
 export type Mail = {
   readonly id: string;
+  /** The product's own id of the email, which names its kind and the record that it is about. */
+  readonly mailId?: string | undefined;
   /** The recipients it was delivered to, separated by commas. */
   readonly to: string;
   readonly subject: string;
@@ -91,9 +93,18 @@ export const createMailbox = (files: MailFiles): Mailbox => {
 
 const parseMail = async ({ id, at }: MailFile, content: Buffer): Promise<Mail> => {
   const { headers, subject = "", text = "", html = "" } = await PostalMime.parse(content);
-  const to = readEnvelope(headers).delivered.join(", ");
+  const { delivered, mailId } = readEnvelope(headers);
+  const to = delivered.join(", ");
   // The parser appends a line break to every text.
-  return { id, to, subject, text: text.replace(/\n$/, ""), html, at: new Date(at).toISOString() };
+  return {
+    id,
+    mailId,
+    to,
+    subject,
+    text: text.replace(/\n$/, ""),
+    html,
+    at: new Date(at).toISOString(),
+  };
 };
 
 const deliveredTo = ({

@@ -2,6 +2,8 @@ import { waitForEmailedLink } from "../mailbox.ts";
 import { signedInBrowser, stableId, pollUntil, createBrowser } from "../browser.ts";
 
 export type SessionPlan = {
+  /** By default it derives from the season, body and title. */
+  readonly id?: string;
   readonly opener: string;
   readonly season: string;
   readonly body: "cluster" | "council";
@@ -29,7 +31,7 @@ export const demoSessionId = (season: string, body: SessionPlan["body"], title: 
 
 /** Opens a session once all candidates are on its list, and returns its id. Idempotent. */
 export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<string> => {
-  const id = demoSessionId(plan.season, plan.body, plan.title);
+  const id = plan.id ?? demoSessionId(plan.season, plan.body, plan.title);
   const opener = await signedInBrowser(baseUrl, plan.opener);
   const existing = await opener.open(`/sessions/${id}`);
   if (existing.status === 200) return id;
