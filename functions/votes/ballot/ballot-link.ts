@@ -9,6 +9,7 @@ import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/reso
 import type { Deps } from "../../ports/deps.ts";
 import type { BallotStatus } from "./ballot-state.page.tsx";
 import { sessionDisplayState } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { buildDeputyInvitationMail } from "../seats/seats.mails.ts";
 import { withDeputyRecusals } from "../seats/seats.rules.ts";
@@ -98,7 +99,9 @@ export async function resolveBallotLink(
     return { outcome: "dead", why: "mandate-ended" };
   }
   const { electorate } = withDeputyRecusals(session, mandate ? [mandate] : []);
-  const voter = electorate.find((member) => member.personId === memberId);
+  const isMember = (member: Voter) => member.personId === memberId;
+  const voter =
+    electorate.find(isMember) ?? withCurrentHolders(storedSession).electorate.find(isMember);
   if (!voter)
     throw new NotFound(`Member ${memberId} is not in the electorate of session ${subjectId}`);
   // A live link has its recipient's current address, which the session's copy may not be.
@@ -111,6 +114,7 @@ export async function resolveBallotLink(
     byDeputy,
   };
 
+  if (!electorate.some(isMember)) return { ...context, outcome: "not-transferred" };
   const now = deps.clock.now();
   if (marker?.how?.by === "written") {
     return { ...context, outcome: marker.how.comparedBy === undefined ? "written" : "compared" };

@@ -20,7 +20,7 @@ import { RequestLinks } from "./requests/requests.page.tsx";
 /**
  * Why a ballot link cannot be used to vote now. `written`: one person entered the member's written
  * opinion (data format 1). `compared`: two people entered it identically. `deputed`: a deputy is
- * named but has not voted.
+ * named but has not voted. `not-transferred`: the seat's new holder did not get its vote in this round.
  */
 export type BallotStatus =
   | "already-cast"
@@ -28,6 +28,7 @@ export type BallotStatus =
   | "compared"
   | "by-deputy"
   | "deputed"
+  | "not-transferred"
   | "closed"
   | "not-yet";
 

@@ -93,6 +93,11 @@ export const ballotMessages = defineMessages({
         tell: (_at: string, deputy: string) =>
           `${deputy} đã bỏ phiếu thay ông/bà; phiếu đó đã được niêm phong và có hiệu lực. Việc mở trang này không làm thay đổi gì.`,
       },
+      "not-transferred": {
+        title: "Ông/bà không có lá phiếu ở vòng này",
+        tell: () =>
+          "Ông/bà nhận vai trò khi phiên đang mở, và lá phiếu của vòng này không chuyển theo. Lý do có trong thư báo ông/bà nhận vai trò.",
+      },
       deputed: {
         title: "Ông/bà đã cử người thay",
         tell: (_at: string, deputy: string) =>
@@ -211,6 +216,11 @@ export const ballotMessages = defineMessages({
         title: "Your deputy has voted",
         tell: (_at: string, deputy: string) =>
           `${deputy} voted for you. That ballot is sealed and remains valid. Opening this page changed nothing.`,
+      },
+      "not-transferred": {
+        title: "You have no ballot in this round",
+        tell: () =>
+          "You took over the seat while the session was open, and its ballot for this round did not pass to you. The email about the handover says why.",
       },
       deputed: {
         title: "You have named a deputy",

@@ -31,9 +31,10 @@ export async function loadOwnBallot(
   if (state !== "open" || closesAt <= deps.clock.now()) return { session: stored };
   const session = await loadRoundElectorate(deps, stored, round);
   const isViewer = ({ personId }: { readonly personId: string }) => personId === viewer.person.id;
-  const member = roundVoters(session, round).find(isViewer);
-  if (!member || !roundVoters(withCurrentHolders(stored), round).some(isViewer))
-    throw new Forbidden(`The viewer has no ballot in session ${id}`);
+  const holder = roundVoters(withCurrentHolders(stored), round).find(isViewer);
+  // A successor who did not get the seat's vote has the task all the same. Their link says so.
+  const member = holder && (roundVoters(session, round).find(isViewer) ?? holder);
+  if (!member) throw new Forbidden(`The viewer has no ballot in session ${id}`);
   if (!hasOwnBallot(viewer, stored)) return { session };
   return { session, voter: { ...member, email: viewer.person.email } };
 }
