@@ -95,6 +95,9 @@ async function explore(): Promise<number> {
   const result = await run(setting, script, {
     deadlineMs: inMinutes(options.minutes),
     stopsAt: () => !options["keep-going"],
+    onFailure: (failure) => {
+      console.error(formatFailure(failure));
+    },
     onStep: (played, episode) => {
       if (options.verbose && played.story.length > 0)
         console.error(formatStep(played, played.step.seed));
@@ -113,7 +116,6 @@ async function explore(): Promise<number> {
   let steps: readonly PlayedStep[] = played;
   let file = options.replay;
   if (failure && !recording) {
-    console.error(formatFailure(failure));
     if (!options["keep-going"])
       steps = await shrinkRun(setting, played, failure, options.shrinkMinutes);
     file = `out/explorer-${seed}.json`;

@@ -21,6 +21,7 @@ export type RunOptions = {
   /** Real time, in epoch milliseconds, after which no further step begins. */
   readonly deadlineMs: number;
   readonly stopsAt: (failure: Failure) => boolean;
+  readonly onFailure?: (failure: Found) => void;
   readonly onStep?: (played: PlayedStep, episode: number | undefined) => void;
 };
 
@@ -60,7 +61,9 @@ export async function run(setting: Setting, script: Script, options: RunOptions)
   const collect = () => {
     for (const failure of world.failures.splice(0)) {
       const name = `${failure.invariant} ${failure.key}`;
-      if (!found.has(name)) found.set(name, { ...failure, episode });
+      if (found.has(name)) continue;
+      found.set(name, { ...failure, episode });
+      options.onFailure?.({ ...failure, episode });
     }
   };
   const hasFailed = () => [...found.values()].some(options.stopsAt);
@@ -71,11 +74,7 @@ export async function run(setting: Setting, script: Script, options: RunOptions)
     const actorId = "who" in step ? findPerson(world, step.who)?.id : undefined;
     const settle = async () => {
       await host.settled();
-      // A person reads for longer than an index lags. During a wait the clock is already moving.
-      if (world.indexLagMs > 0 && !host.clock.currentAdvance()) {
-        await host.clock.advance(world.indexLagMs);
-        await host.settled();
-      }
+
       await invariants.afterAction(actorId);
     };
     world.ids.restart(step.seed);

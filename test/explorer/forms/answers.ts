@@ -62,8 +62,9 @@ export function listAnswers(control: Control, filling: Filling): string[] {
     [/time$/i, () => ["17:00", "09:00"]],
     [/^year$/, () => [String(year), String(year + 1), String(year - 1)]],
     [/^number$/, () => [number(1, 900), `${number(1, 900)}/QĐ-UBND`]],
-    [/^(score|percent)$/, () => [number(70, 95), "90"]],
-    [/^points-/, () => [number(8, 10), "5"]],
+    // Few different scores, so that votes end in ties.
+    [/^(score|percent)$/, () => [number(89, 90), "70"]],
+    [/^points-/, () => [number(9, 10), "5"]],
     [/^present$/, () => [...mentionedNumbers, "4", "3"]],
     [/^(flags|merits|published|quorum)$|Places$/, () => ["1", "2", ...mentionedNumbers]],
     [/^(figure|reached)-|^(dong|collective|individual)$/, () => [number(5, 90), "1490000"]],
@@ -78,7 +79,9 @@ export function listAnswers(control: Control, filling: Filling): string[] {
     [/(Name|^signer|^secretary)$|^to-/, () => [invented]],
   ];
   const known = dictionary.find(([pattern]) => pattern.test(name))?.[1]();
-  return known ?? [prose, number(1, 9), day(0), day(10), invented, ...mentionedNumbers];
+  if (known) return known;
+  if (type === "number" || notes.includes("bằng số")) return [number(1, 9), ...mentionedNumbers];
+  return [prose, number(1, 9), day(0), day(10), invented, ...mentionedNumbers];
 }
 
 const commendationLines = (filling: Filling) =>
@@ -90,7 +93,7 @@ const commendationLines = (filling: Filling) =>
     .join("\n");
 
 function latestCode({ emails }: World, isReceipt: boolean): string {
-  const pattern = isReceipt ? /\b[A-Z2-9]{4}([ -][A-Z2-9]{4}){3}\b/ : /\b\d{4}-\d{4}\b(?!-)/;
+  const pattern = isReceipt ? /\b[A-Z2-9]{4}(\W?[A-Z2-9]{4}){3}\b/ : /\b\d{4}-\d{4}\b(?!-)/;
   const email = emails.findLast(({ text }) => pattern.test(text));
   return pattern.exec(email?.text ?? "")?.[0] ?? "";
 }

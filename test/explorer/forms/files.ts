@@ -24,11 +24,12 @@ export async function makeFile(filling: Filling): Promise<File | undefined> {
     ]);
   if (form.route.startsWith("/registry/sheet")) {
     const [unit] = ownUnits(filling);
+    if (!unit) return undefined;
     const bloc = `Khối ${chooser.integer("bloc", 1, 2)}`;
     return table([
-      "Tên hợp tác xã;Tỉnh;Cán bộ lập hồ sơ;Email;Khối",
-      `HTX ${name("unit")};${unit?.province};${name("officer")};${inventAddress(chooser)};${bloc}`,
-      `${unit?.name};${unit?.province};;;${bloc}`,
+      "Mã;Loại;Tên hợp tác xã;Tỉnh;Cán bộ lập hồ sơ;Email;Khối",
+      `;Hợp tác xã;HTX ${name("unit")};${unit.province};${name("officer")};${inventAddress(chooser)};${bloc}`,
+      `${unit.id};Hợp tác xã;${unit.name};${unit.province};;;${bloc}`,
     ]);
   }
   const number = chooser.integer("file", 1, 9999);

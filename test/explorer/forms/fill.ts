@@ -92,6 +92,8 @@ function tick({ name, options, values, isOptional }: Control, filling: Filling, 
   if (rarelyTicked.test(name)) return !isDutiful && chooser.chance(name, 0.05) ? toggle() : values;
   if (values.length > 0) return !isDutiful && chooser.chance(name, 0.2) ? toggle() : values;
   if (isOptional || name.startsWith("attended")) return values;
+  // Merging every province at once would leave nothing to explore.
+  if (name === "members") return chooser.order(name, options).slice(0, 2);
   return isDutiful || chooser.chance(name, 0.7) ? options : toggle();
 }
 
@@ -114,7 +116,7 @@ function choose(control: Control, filling: Filling, isWrong: boolean, taken: Set
 
 /** Fields that are needed only with an unusual answer, although their labels do not say so. */
 const conditional =
-  /^(why-|reason-|name-\d|unit-\d|campaign[A-Z]|opens[A-Z]|heir|teamName|other|namesake)/;
+  /^(why-|reason-|name-\d|unit-\d|figure-[3-9]|campaign[A-Z]|opens[A-Z]|heir|teamName|other|namesake)/;
 
 function write(control: Control, filling: Filling, isWrong: boolean): string {
   const { name, values, isOptional } = control;

@@ -132,7 +132,12 @@ function readControls(form: HTMLElement): Control[] {
     if (element.hasAttribute("disabled")) continue;
     const name = element.getAttribute("name")!;
     const tag = element.rawTagName;
-    const type = tag === "input" ? (element.getAttribute("type") ?? "text") : tag;
+    const isNumber = /numeric|decimal/.test(element.getAttribute("inputmode") ?? "");
+    const type = isNumber
+      ? "number"
+      : tag === "input"
+        ? (element.getAttribute("type") ?? "text")
+        : tag;
     const field = type === "hidden" ? null : element.closest(".field, fieldset");
     const control = controls.get(`${name} ${type}`) ?? {
       name,

@@ -3,6 +3,7 @@ import { findByAddress } from "../world/directory.ts";
 import type { Change } from "../world/records.ts";
 import { isLeftOut, needsLink, routeOf } from "../world/routes.ts";
 import type { Email, World } from "../world/world.ts";
+import { findFlaw } from "./texts.ts";
 
 /** The notice of the change, and codes, which go to whatever address asks for one. */
 const allowedToFormerAddress = /^seat-changed$|-code$/;
@@ -41,6 +42,8 @@ export function watchEmails(world: World) {
     for (const email of emails) {
       const { to, subject } = email;
       const kind = world.records.all("mail").find((mail) => mail.subject === subject)?.kind ?? "";
+      const flaw = findFlaw(`${subject} ${email.text}`);
+      if (flaw !== undefined) world.fail("texts are whole", kind, `“${subject}” says “${flaw}”`);
       const isFormer = formerAddresses.has(to) && !findByAddress(world, to);
       if (isFormer && !allowedToFormerAddress.test(kind))
         world.fail("no email to a former address", kind, `“${subject}” went to ${to}`);

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { World } from "../world/world.ts";
 import { verifyRecord, watchDocuments } from "./documents.ts";
 import { watchEmails } from "./emails.ts";
+import { checkEndings } from "./endings.ts";
 import { watchErrors } from "./errors.ts";
 import { watchPlaces } from "./places.ts";
 import { checkScores } from "./scores.ts";
@@ -37,6 +38,7 @@ export function watchInvariants(world: World) {
           areDocumentsDue = true;
         if (kind === "session" && after.state === "announced") areDocumentsDue = true;
       }
+      checkEndings(world, changes);
       checkConfirmations(changes, actorId);
       checkPlaces(changes, await checkEmails(changes));
       await checkScores(world, changes);

@@ -72,3 +72,25 @@ export function checkOfferedForm(world: World, browser: Browser, form: Form, ans
     `A new form of ${nameOf(world, browser)} to ${form.url.pathname} is answered ${answer.status} “${summarise(answer)}”`,
   );
 }
+
+const createdKinds = [
+  "nomination",
+  "session",
+  "meeting",
+  "decision",
+  "submission",
+  "earlierAward",
+  "proposal",
+  "organisation",
+  "person",
+  "season",
+] as const;
+
+/** A form that is sent a second time creates no second record. */
+export async function checkRepeat(world: World, route: string, sendAgain: () => Promise<unknown>) {
+  const count = () => createdKinds.map((kind) => world.records.all(kind).length);
+  const before = count();
+  await sendAgain();
+  const kind = createdKinds[count().findIndex((after, index) => after > before[index]!)];
+  if (kind) world.fail("a form acts once", route, `Sending ${route} again created another ${kind}`);
+}

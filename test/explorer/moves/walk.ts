@@ -9,13 +9,13 @@ import {
   readLinks,
   summarise,
 } from "../forms/page.ts";
-import { checkOfferedForm, checkOfferedLinks } from "../invariants/offers.ts";
+import { checkOfferedForm, checkOfferedLinks, checkRepeat } from "../invariants/offers.ts";
 import type { Browser } from "../world/browser.ts";
 import { isDownload, isLeftOut, needsLink, withoutTokens } from "../world/routes.ts";
 import type { Play } from "./play.ts";
 import type { Intent } from "./step.ts";
 
-const maxPages = 10;
+const maxPages = 12;
 const maxAttempts = 5;
 const weights = { primary: 12, secondary: 3, danger: 1, plain: 0.5 };
 
@@ -44,6 +44,10 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
     const forms = readForms(page, goal === undefined ? page.main : page.root).filter(
       (form) => !isLeftOut(form.route) && !takesUrl(form),
     );
+    const download = links.find(({ route, path }) => route === goal && isDownload(path));
+    if (download) await browser.download(download.path);
+    for (const { route } of forms)
+      world.coverage.noteSighting(`POST ${route}`, { who: browser.person?.id, path: page.path });
     const options = [...forms, ...links.filter(({ path }) => !isDownload(path))].filter(
       (option) => !used.has(keyOf(option)),
     );
@@ -67,6 +71,8 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
     );
     if (!next || (option.route === goal && intent.sending === "once")) return;
     if (option.route === goal) goal = undefined;
+    // The answer to a signed paper comes another day.
+    if (option.controls.some(({ options: answers }) => answers.includes("scan"))) return;
     const opensLink = needsLink(next.route) && !needsLink(page.route);
 
     hasSent = !opensLink;
@@ -92,12 +98,13 @@ function weighFreely(page: Page, options: (Form | Link)[], intent: Intent, hasSe
       // A list leads on to its records.
       if (!hasForm && option.route === `${page.route}/{id}`) return 1e4;
       const leavesLink = needsLink(page.route) && !needsLink(option.route);
-      if (intent.isDutiful && leavesLink && option.emphasis === "plain") return 0;
+      const strays = leavesLink || /^\/registry(\/\{subject\})?$/.test(page.route);
+      if (intent.isDutiful && strays && option.emphasis === "plain") return 0;
       const share = option.emphasis === "plain" ? plainLinks.length : 2;
       return weights[option.emphasis] ** power / share;
     }
     // A form that needs a signed copy comes after its upload.
-    if (option.isUpload) return page.route.startsWith("/nominations") ? 3 : 1e6;
+    if (option.isUpload) return page.route.startsWith("/nominations/{id}") ? 3 : 1e6;
     const weight = Math.max(0.5, ...option.buttons.map(({ emphasis }) => weights[emphasis]));
     const isNextPart = weight === weights.primary || !page.wasRedirected;
     return hasSent && !isNextPart && intent.isDutiful ? 0 : weight ** power;
@@ -159,7 +166,7 @@ async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
     const page = await post("press");
     wrong = listWrongFields(page);
     if (page.status < 400 && wrong.length === 0) {
-      if (sending === "twice") await post("press again");
+      if (sending === "twice") await checkRepeat(world, route, () => post("press again"));
       return page;
     }
     if (wrong.length === 0) checkOfferedForm(world, browser, form, page);

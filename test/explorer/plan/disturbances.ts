@@ -63,6 +63,9 @@ const keeperOf = ({ world, seat }: Aim) =>
 
 const organiserOf = ({ isProvincial, reviewer }: Aim) => (isProvincial ? reviewer : desk);
 
+const reviewRoute = "/review/{link}/{nomination}/{seen}";
+const isInReview = ({ state }: Waiting) => /province-review|appraisal/.test(state);
+
 /** Each has its weight, and returns nothing where it does not apply. */
 const disturbances: Record<string, [number, (aim: Aim) => Move[] | false | undefined]> = {
   withdraw: [
@@ -72,12 +75,19 @@ const disturbances: Record<string, [number, (aim: Aim) => Move[] | false | undef
         send(`officer@${nomination.ownerId}`, `/nominations/${nomination.id}/withdraw`),
       ],
   ],
+  "ask the unit or an office": [
+    6,
+    ({ waiting }) =>
+      isInReview(waiting) && [
+        task(waiting.holders[0]!, "review", { goal: `${reviewRoute}/questions`, sending: "once" }),
+      ],
+  ],
   return: [
-    2,
-    ({ nomination, waiting }) =>
-      nomination?.holder && [
+    12,
+    ({ waiting }) =>
+      isInReview(waiting) && [
         task(waiting.holders[0]!, "review", {
-          goal: "/review/{link}/{nomination}/{seen}",
+          goal: reviewRoute,
           fields: { answer: ["return"], "fix-text": ["yes"], "why-text": ["Xin bổ sung số liệu."] },
           sending: "once",
         }),
@@ -94,11 +104,14 @@ const disturbances: Record<string, [number, (aim: Aim) => Move[] | false | undef
   ],
   "freeze or lift": [
     2,
-    ({ nomination }) => nomination && [send(desk, `/desk/nominations/${nomination.id}/freeze`)],
+    ({ nomination }) =>
+      nomination?.state === "in-stage" && [send(desk, `/desk/nominations/${nomination.id}/freeze`)],
   ],
   reassign: [
-    1,
-    ({ nomination }) => nomination && [send(desk, `/desk/nominations/${nomination.id}/reassign`)],
+    4,
+    ({ waiting, nomination }) =>
+      isInReview(waiting) &&
+      nomination && [send(desk, `/desk/nominations/${nomination.id}/reassign`)],
   ],
   "correct an address": [
     4,
@@ -240,6 +253,14 @@ const disturbances: Record<string, [number, (aim: Aim) => Move[] | false | undef
   "cancel a decision": [
     4,
     ({ waiting }) => waiting.kind === "decision" && [send(desk, `/decisions/${waiting.id}/cancel`)],
+  ],
+  "write the report and ask the head": [
+    5,
+    ({ waiting: { kind, id }, unitId }) =>
+      kind === "draft" && [
+        send(`officer@${unitId}`, `/nominations/${id}/details`),
+        send(`officer@${unitId}`, `/nominations/${id}/report`),
+      ],
   ],
   "edit the pages of a dossier": [
     8,

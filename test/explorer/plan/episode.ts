@@ -25,6 +25,23 @@ const chooseManner = (chooser: Chooser): Intent => ({
   }),
 });
 
+/** A ballot stays on the home page after it is cast. Only the receipt tells. */
+function hasVoted({ records }: World, personId: string): boolean {
+  const receipts = records
+    .all("mail")
+    .filter((mail) => mail.kind === "ballot-receipt" && mail.personId === personId);
+  const own = records
+    .all("session")
+    .filter(
+      ({ state, electorate }) =>
+        state === "open" && electorate.some((voter) => voter.personId === personId),
+    );
+  return (
+    own.length > 0 &&
+    own.every(({ id, round }) => receipts.some((mail) => mail.id.includes(`${id}-${round}`)))
+  );
+}
+
 const planTask: Planner = async (world, chooser) => {
   const busy = new Set(
     listWaiting(world).flatMap(({ holders }) => holders.map((who) => findPerson(world, who)?.id)),
@@ -49,7 +66,11 @@ const planTask: Planner = async (world, chooser) => {
     const tasks = browser ? (await openHome(world, browser)).tasks : [];
     const kinds = tasks
       .map(({ kind }) => kind)
-      .filter((kind) => takesStanding || !standingKinds.has(kind));
+      .filter(
+        (kind) =>
+          takesStanding ||
+          !(standingKinds.has(kind) || (kind === "ballot" && hasVoted(world, person.id))),
+      );
     const kind = chooser.pick("kind", kinds);
     if (kind !== undefined)
       return [{ move: "task", who: person.id, kind, ...chooseManner(chooser) }];
@@ -87,7 +108,7 @@ const planners: [name: string, share: number, plan: Planner][] = [
 
 /** The first episodes bring each kind of work to some later state. */
 export async function planEpisode(world: World, chooser: Chooser, number: number): Promise<Move[]> {
-  const scene = sceneNames[number / 3];
+  const scene = sceneNames[number / 2];
   if (scene !== undefined) return planScene(world, chooser, scene);
   if (number % rollCallEvery === rollCallEvery - 1) return [{ move: "roll-call" }];
   for (const [, , plan] of chooser.order(

@@ -14,7 +14,10 @@ const maxRounds = 24;
 const maxTasksPerRound = 12;
 const recentEmails = 60;
 
-/** Drafts need not finish, and chasing others finishes nothing. */
+/** One person does these, and only once the work itself has come to a halt. */
+const chasingKinds = new Set(["overdue", "turnout", "stalled", "takeOver", "silentReviewer"]);
+
+/** Drafts need not finish. */
 const skippedKinds = new Set([...standingKinds, "draft", "report", "facts", "refusedJoin"]);
 
 /** Stalls that nobody's ordinary task resolves. Mere lateness is no excuse. */
@@ -43,6 +46,7 @@ export async function* planFinish(world: World): AsyncGenerator<Move> {
   const ballots = new Set<string>();
   for (let round = 0; round < maxRounds && world.today() < lastDay; round += 1) {
     if (listUnfinished(world).length === 0) return;
+    if (idleRounds > 1 && (await listStuck(world)).length === 0) return;
     const before = describe();
     yield* doTasks(world, idleRounds, ballots);
     // Some people have no account, and so no home page.
@@ -56,13 +60,19 @@ export async function* planFinish(world: World): AsyncGenerator<Move> {
     idleRounds = describe() === before ? idleRounds + 1 : 0;
     yield { move: "wait", hours: idleRounds === 0 ? 2 : 48 * Math.min(idleRounds, 4) };
   }
+  for (const waiting of await listStuck(world))
+    world.fail(
+      "everything finishes",
+      `${waiting.kind}: ${waiting.state}`,
+      `The ${waiting.kind} ${waiting.id} is still “${waiting.state}” on ${world.today()}, and is not listed as stalled`,
+    );
+}
+
+async function listStuck(world: World): Promise<Waiting[]> {
+  const stuck: Waiting[] = [];
   for (const waiting of listUnfinished(world))
-    if (!(await isListedAsStalled(world, waiting)))
-      world.fail(
-        "everything finishes",
-        `${waiting.kind}: ${waiting.state}`,
-        `The ${waiting.kind} ${waiting.id} is still “${waiting.state}” on ${world.today()}, and is not listed as stalled`,
-      );
+    if (!(await isListedAsStalled(world, waiting))) stuck.push(waiting);
+  return stuck;
 }
 
 async function* doTasks(
@@ -70,6 +80,7 @@ async function* doTasks(
   idleRounds: number,
   ballots: Set<string>,
 ): AsyncGenerator<Move> {
+  const chased = new Set<string>();
   for (const person of seatHolders(world)) {
     const done = new Set<string>();
     while (done.size < maxTasksPerRound) {
@@ -79,10 +90,11 @@ async function* doTasks(
         ({ kind, title }) =>
           !done.has(title) &&
           !skippedKinds.has(kind) &&
-          (idleRounds > 0 || !["overdue", "turnout"].includes(kind)),
+          (!chasingKinds.has(kind) || (idleRounds > 0 && !chased.has(title))),
       );
       if (!next) break;
       done.add(next.title);
+      chased.add(next.title);
       if (next.kind !== "ballot") {
         yield task(person.id, next.kind);
         continue;

@@ -28,7 +28,11 @@ export async function planLeastReached(world: World, chooser: Chooser): Promise<
       if (email) return [{ move: "email", to: email.to, subject: email.subject, link, ...intent }];
       continue;
     }
-    for (const { who, path } of listEntries(world, chooser, route).slice(0, maxProbes)) {
+    const entries = [
+      ...chooser.order("form", world.coverage.sightings(`POST ${route}`)).slice(0, 2),
+      ...listEntries(world, chooser, route),
+    ];
+    for (const { who, path } of entries.slice(0, maxProbes)) {
       const person = findPerson(world, who);
       const browser = person ? await world.browsers.signIn(person) : world.browsers.anonymous();
       const page = await browser?.open(path);
@@ -52,7 +56,7 @@ function listEntries(world: World, chooser: Chooser, route: string): Sighting[] 
   const latest = <Item extends { id: string }>(items: Item[]) =>
     chooser.pick("record", items, byId);
   const nomination = chooser.pick("nomination", records.all("nomination"), byId, ({ state }) =>
-    state === "draft" ? 6 : 1,
+    state === (/^\/nominations\/\{id\}\/(?!.*\.pdf)/.test(route) ? "draft" : "in-stage") ? 10 : 1,
   );
   const unit = nomination?.ownerId ?? unitsOf(world, dakLak)[0]?.id;
   const session = chooser.pick("session", records.all("session"), byId, ({ state }) =>
@@ -78,6 +82,9 @@ function listEntries(world: World, chooser: Chooser, route: string): Sighting[] 
     cluster: group,
     bloc: group,
     year,
+    campaign: records.all("season").find(({ campaignId }) => campaignId)?.campaignId,
+    alliance: records.all("organisation").findLast(({ predecessors }) => predecessors.length > 0)
+      ?.id,
     number: decision?.number,
     act: chooser.pick("act", ["correct", "change", "revoke"]),
   };

@@ -122,6 +122,29 @@ const earlierAwardScene: Scene = (world, chooser) => {
   return [[visit(who, `/units/${units[0]?.id}/earlier-awards`, { goal })]];
 };
 
+const peopleListScene: Scene = (world, chooser) => {
+  const { season, units, reviewer } = pickProvince(world, chooser, "COMMENDATION");
+  const [officer, goal] = [`officer@${units[0]?.id}`, "/nominations/lists/new"];
+  const query = chooser.pick("award", [
+    `${season}&award=COMMENDATION`,
+    "dot-xuat-2022&award=MERIT_CHAIR",
+  ]);
+  return [[visit(officer, `${goal}?season=${query}`, { goal })], [task(reviewer, "review")]];
+};
+
+/** The province writes a dossier for a unit, whose officer must then confirm it. */
+const assistedScene: Scene = (world, chooser) => {
+  const { season, units, reviewer } = pickProvince(world, chooser, "COMMENDATION");
+  const goal = "/nominations/new";
+  return [
+    [visit(reviewer, `${goal}?season=${season}&award=COMMENDATION&unit=${units[0]?.id}`, { goal })],
+  ];
+};
+
+const newcomerScene: Scene = () => [[visit(undefined, "/join", { goal: "/join" })]];
+
+const campaignScene: Scene = () => [[visit(desk, "/campaigns/new", { goal: "/campaigns/new" })]];
+
 const alliances = (world: World) =>
   currentOrganisations(world).filter(({ kind }) => kind === "provincial-alliance");
 
@@ -170,15 +193,19 @@ const scenes: Record<string, Scene> = {
   proposal: proposalScene,
   commendation: commendationScene,
   earlierAward: earlierAwardScene,
+  peopleList: peopleListScene,
+  assisted: assistedScene,
+  newcomer: newcomerScene,
+  campaign: campaignScene,
   flag: nationalScene(["FLAG_VCA"]),
-  merit: nationalScene(["MERIT_BCH", "MERIT_CHAIR", "MEDAL_COOP", "FIGHTER_SECTOR", "TEAM_ADV"]),
+  merit: nationalScene(["MERIT_BCH", "MERIT_CHAIR", "MEDAL_COOP", "WORKER_ADV", "TEAM_ADV"]),
 };
 export const sceneNames = Object.keys(scenes);
 
-/** Plays a scene up to a random stage, most often the second. */
+/** Plays a scene up to a random stage, most often the first or second. */
 export function planScene(world: World, chooser: Chooser, name: string): Move[] {
   const stages = scenes[name]!(world, subChooser(chooser, name));
   const depths = stages.map((_, index) => index + 1);
-  const depth = chooser.pick("depth", depths, String, (one) => (one === 2 ? 2 : 1));
+  const depth = chooser.pick("depth", depths, String, (one) => (one <= 2 ? 2 : 1));
   return stages.slice(0, depth).flat();
 }

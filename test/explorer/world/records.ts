@@ -3,7 +3,7 @@ import type { AttributeValue } from "@aws-sdk/client-dynamodb";
 import { createAwsCaller } from "../../../infra/local/aws-call.ts";
 import type { SendDynamodbRequest } from "../../../infra/local/emulators/dynamodb/authorizer.ts";
 import type { Host } from "../../../infra/local/host/host.ts";
-import { localConfig } from "../../../infra/local/host/local-config.ts";
+
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
@@ -47,9 +47,9 @@ const keyPatterns: Record<Kind, RegExp> = {
   mail: /^MAIL#\S+ MAIL$/,
   meeting: /^BLOC-MEETING#\S+ MEETING$/,
   nomination: /^NOMINATION#\S+ NOMINATION$/,
-  opinion: /^OPINIONS#/,
+  opinion: / \S*OPINION#/,
   organisation: /^ORG#\S+ ORG$/,
-  part: /^SESSION#\S+ (CANDIDATES|ELECTORATE|RESULTS)#/,
+  part: /^SESSION#\S+ SESSION#/,
   person: /^PERSON#\S+ PERSON$/,
   proposal: /^SEAT-PROPOSAL#\S+ SEAT-PROPOSAL$/,
   role: /^SEAT#/,
@@ -68,7 +68,6 @@ export type Change = {
 type Item = Record<string, AttributeValue>;
 type Write = { TableName?: string; Item?: Item; Key?: Item; TransactItems?: object[] };
 
-const TableName = localConfig.tables.work;
 const idOf = ({ PK, SK }: Item) => `${PK?.S} ${SK?.S}`;
 
 export type Records = ReturnType<typeof createRecords>;
@@ -76,13 +75,14 @@ export type Records = ReturnType<typeof createRecords>;
 /** A copy of the stored records. It reads again only the items that the functions have written. */
 export function createRecords() {
   const tables = new Map(kinds.map((kind) => [kind, new Map<string, unknown>()]));
-  const written = new Map<string, { kind: Kind; key: Item }>();
+  const written = new Map<string, { kind: Kind; table: string; key: Item }>();
   const noteWrite = (write: Write) => {
     for (const part of write.TransactItems ?? []) Object.values(part).forEach(noteWrite);
     const item = write.Item ?? write.Key;
-    if (!item || write.TableName !== TableName) return;
+    const table = write.TableName;
+    if (!item || table === undefined) return;
     const kind = kinds.find((candidate) => keyPatterns[candidate].test(idOf(item)));
-    if (kind) written.set(idOf(item), { kind, key: { PK: item["PK"]!, SK: item["SK"]! } });
+    if (kind) written.set(idOf(item), { kind, table, key: { PK: item["PK"]!, SK: item["SK"]! } });
   };
   /** In key order, which does not depend on the order of concurrent writes. */
   const all = <K extends Kind>(kind: K) =>
@@ -90,12 +90,13 @@ export function createRecords() {
       .sort(([one], [other]) => (one < other ? -1 : 1))
       .map(([, record]) => record as Stored[K]);
 
-  /** Its parts have lower sort keys, so they are read first. */
   const joinParts = (session: Session): Session => {
     const listOf = (name: string, round?: number) =>
       all("part")
         .filter((part) => part.PK.endsWith(session.id) && part.of === name && part.round === round)
         .flatMap(({ things }) => things);
+    if (listOf("electorate").length === 0)
+      throw new Error(`The voters of ${session.id} are not stored where the explorer reads them`);
     return {
       ...session,
       electorate: listOf("electorate"),
@@ -124,15 +125,25 @@ export function createRecords() {
       const service = { url: endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" };
       const call = createAwsCaller(service, access);
       const pending = [...written].sort(([one], [other]) => (one < other ? -1 : 1));
+      // A session is joined with its parts, so they come first.
+      pending.sort(
+        ([, one], [, other]) => Number(other.kind === "part") - Number(one.kind === "part"),
+      );
       written.clear();
       const changes: Change[] = [];
       while (pending.length > 0) {
         const batch = pending.splice(0, 100);
-        const Keys = batch.map(([, { key }]) => key);
+        const RequestItems: Record<string, { Keys: Item[]; ConsistentRead: true }> = {};
+        for (const [, { table, key }] of batch)
+          (RequestItems[table] ??= { Keys: [], ConsistentRead: true }).Keys.push(key);
         const { Responses } = (await call("BatchGetItem", {
-          RequestItems: { [TableName]: { Keys, ConsistentRead: true } },
+          RequestItems,
         })) as { Responses: Record<string, Item[]> };
-        const found = new Map(Responses[TableName]?.map((item) => [idOf(item), unmarshall(item)]));
+        const found = new Map(
+          Object.values(Responses)
+            .flat()
+            .map((item) => [idOf(item), unmarshall(item)]),
+        );
         for (const [id, { kind }] of batch) {
           const table = tables.get(kind)!;
           const [before, item] = [table.get(id), found.get(id)];

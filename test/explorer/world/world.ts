@@ -6,6 +6,7 @@ import { demoStartMs } from "../../../infra/scenarios/demo/start-demo.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { createChooser } from "../chooser.ts";
 import { createCoverage } from "../coverage.ts";
+import { findFlaw } from "../invariants/texts.ts";
 import type { Link } from "../forms/page.ts";
 import { createBrowsers } from "./browser.ts";
 import { createRecords } from "./records.ts";
@@ -26,6 +27,9 @@ export type Invariant =
   | "places are kept"
   | "scores fit their scale"
   | "a second person confirms"
+  | "ends are final"
+  | "a form acts once"
+  | "texts are whole"
   | "everything finishes";
 
 /** `key` names the fault without ids, so that a shorter run can be seen to fail in the same way. */
@@ -62,7 +66,7 @@ export async function startWorld({ seed, indexLagMs }: Setting) {
   cleanup.defer(host.close);
   for (const file of buildRegistryFiles(createChooser(seed))) {
     await host.invoke("LoadRegistry", file);
-    await host.clock.advance(indexLagMs);
+    await host.settled();
   }
   await records.refresh(host);
 
@@ -81,6 +85,9 @@ export async function startWorld({ seed, indexLagMs }: Setting) {
       coverage.countAnswer(route, reply);
       if (reply.status >= 500)
         fail("no server error", route, `${method} ${url} answered ${reply.status}`);
+      const isPage = reply.headers["content-type"]?.includes("html") ?? false;
+      const flaw = isPage ? findFlaw(reply.body.toString()) : undefined;
+      if (flaw !== undefined) fail("texts are whole", route, `${url} shows “${flaw}”`);
       return reply;
     },
   });
@@ -88,7 +95,6 @@ export async function startWorld({ seed, indexLagMs }: Setting) {
   const resources = cleanup.move();
   return {
     host,
-    indexLagMs,
     ids,
     records,
     coverage,

@@ -1,0 +1,24 @@
+import type { Change } from "../world/records.ts";
+import type { World } from "../world/world.ts";
+
+/** An end is final, and nobody is honoured while a freeze, an objection or a withdrawal stands. */
+export function checkEndings({ fail, records }: World, changes: readonly Change[]) {
+  for (const { kind, before, after } of changes) {
+    if (kind === "nomination" && before?.state === "closed" && after.ending !== before.ending)
+      fail("ends are final", "reopened", `${after.id} had ended as ${before.ending}`);
+    const isSigned = kind === "decision" && after.approval && !before?.approval && !after.amends;
+    const isSent = kind === "submission" && after.kind && before?.state === "drawn" && after.issue;
+    const names = isSigned ? after.awardees : isSent ? after.entries : [];
+    for (const { nominationId } of names) {
+      const { frozen, objected, ending } = records.find("nomination", nominationId) ?? {};
+      const hasLeft = ending !== undefined && !["decided", "proposed"].includes(ending);
+      const obstacle = frozen ? "frozen" : objected ? "objected to" : hasLeft && ending;
+      if (obstacle)
+        fail(
+          "ends are final",
+          `${kind} ${obstacle}`,
+          `A ${kind} honours ${nominationId}, which is ${obstacle}`,
+        );
+    }
+  }
+}
