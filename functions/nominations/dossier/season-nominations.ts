@@ -15,7 +15,10 @@ import type { Deps } from "../../ports/deps.ts";
 import type { NominationChange } from "../../ports/nominations/nominations.ts";
 import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 
-/** Loads an organisation's nominations in a season that are open, awarded or proposed. */
+/**
+ * Loads an organisation's nominations in a season that are open, awarded or proposed. The list may
+ * miss a colleague's latest one, so `buildCertificateClaim` enforces the rule that it explains.
+ */
 export async function loadSeasonNominations(
   { nominations }: Pick<Deps, "nominations">,
   { id, opens }: Season,
@@ -29,7 +32,7 @@ export async function loadSeasonNominations(
 const isStanding = ({ state, ending }: NominationSummary): boolean =>
   state !== "closed" || ending === "decided" || ending === "proposed";
 
-/** Keeps two different certificates of merit for one nominee from being submitted at once. */
+/** Keeps two different certificates of merit for one nominee from both being submitted. */
 export function buildCertificateClaim({
   seasonId,
   ownerId,

@@ -74,7 +74,7 @@ export async function hasNominationsInProgress(
   { nominations }: Pick<Deps, "nominations">,
   id: string,
 ): Promise<boolean> {
-  return (await nominations.listCreatedSince(id, "")).some(
+  return (await nominations.listAllByOwner(id)).some(
     ({ state }) => state === "in-stage" || state === "returned",
   );
 }

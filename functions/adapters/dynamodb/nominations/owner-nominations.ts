@@ -17,7 +17,7 @@ const maxSortKey = "9999";
 export const createListCreatedSince =
   (table: WorkTable): NominationStore["listCreatedSince"] =>
   (ownerId, from) =>
-    table.queryTracked(NominationSummary, {
+    table.queryAllLagging(NominationSummary, {
       index: "byPlace",
       partition: indexPartitions.placeOfOwner(ownerId),
       prefix: from,
