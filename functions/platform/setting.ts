@@ -1,4 +1,4 @@
-import { Env, type EnvKey } from "../../schemas/runtime/env.ts";
+import { Env, type EnvKey, OperatorSettings } from "../../schemas/runtime/env.ts";
 
 /**
  * Reads and validates an environment variable. Throws an error that names it if it is missing or
@@ -23,6 +23,10 @@ export const cookiePrefix = (): "__Host-" | "" =>
  */
 export const readHelpLine = (): string | undefined =>
   Env.shape.HELP_LINE.safeParse(process.env["HELP_LINE"]).data;
+
+/** Returns undefined in a function whose manifest entry does not list these settings. */
+export const readOperator = (): OperatorSettings | undefined =>
+  OperatorSettings.safeParse(process.env).data;
 
 /** Returns the site's origin if the site also serves the file store, as a single server does. */
 export const readStoreProxyOrigin = (): string | undefined =>

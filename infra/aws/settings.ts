@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { HelpLine, TrustedProxies } from "../../schemas/runtime/env.ts";
+import { HelpLine, OperatorSettings, TrustedProxies } from "../../schemas/runtime/env.ts";
 
 /**
  * Per-deployment settings, from CDK context (`-c domain=…`) or else environment variables
@@ -13,6 +13,10 @@ export const Settings = z
     mailFrom: z.string().regex(/^[^<>]+ <[^<>@\s]+@[^<>@\s]+>$/u, "must read: Name <address>"),
     /** The help phone number shown on every page and email. */
     helpLine: HelpLine,
+    /** These three are shown in the privacy notice. */
+    operatorName: OperatorSettings.shape.OPERATOR_NAME.optional(),
+    operatorContact: OperatorSettings.shape.OPERATOR_CONTACT.optional(),
+    hostingCountry: OperatorSettings.shape.HOSTING_COUNTRY.optional(),
     /** The recipient of alarms. */
     alarmEmail: z.email(),
     /** The first administrator. Ignored once an administrator has existed. */
@@ -64,6 +68,9 @@ const variables: Readonly<Record<Name, string>> = {
   domain: "DOMAIN",
   mailFrom: "MAIL_FROM",
   helpLine: "HELP_LINE",
+  operatorName: "OPERATOR_NAME",
+  operatorContact: "OPERATOR_CONTACT",
+  hostingCountry: "HOSTING_COUNTRY",
   alarmEmail: "ALARM_EMAIL",
   adminEmail: "ADMIN_EMAIL",
   hostName: "HOST_NAME",

@@ -182,7 +182,7 @@ class SuyTonStack extends Stack {
 type EnvironmentSources = Pick<StackResources, "tables" | "buckets"> & {
   readonly resourceArns: ResourceArns;
   readonly publicUrl: string;
-  readonly settings: Pick<Settings, "helpLine" | "sealMode" | "tsaUrl" | "trustedProxies">;
+  readonly settings: Settings;
 };
 
 /**
@@ -203,6 +203,9 @@ const buildEnvironment = (sources: EnvironmentSources): Env => {
     DECISION_MACHINE_ARN: resourceArns.machines.decision,
     MAIL_FROM: `${resourceArns.sender.name} <${resourceArns.sender.address}>`,
     HELP_LINE: settings.helpLine,
+    OPERATOR_NAME: settings.operatorName ?? "",
+    OPERATOR_CONTACT: settings.operatorContact ?? "",
+    HOSTING_COUNTRY: settings.hostingCountry ?? "",
     PUBLIC_URL: publicUrl,
     STORE_ORIGIN: `https://${buckets.dossiers.bucketRegionalDomainName}`,
     BALLOT_KEY_ID: resourceArns.keys.ballots,

@@ -31,6 +31,7 @@ Variables:
   DEMO         0 starts without the invented people and nominations
   ADMIN_EMAIL  the first administrator
   HELP_LINE    the phone number on every page and email
+  OPERATOR_NAME, OPERATOR_CONTACT, HOSTING_COUNTRY  shown in the privacy notice
   SEAL_DIR     folder with the organisation's own seal and signing key
   TRUSTED_PROXIES  addresses of proxies whose X-Forwarded-For names the visitor
 
@@ -145,6 +146,9 @@ Settings, as -c name=value or as variables:
   helpLine    HELP_LINE    the phone number on every page and email
   alarmEmail  ALARM_EMAIL  recipient of alarms
   adminEmail  ADMIN_EMAIL  the first administrator (optional)
+  operatorName     OPERATOR_NAME     who holds the data, for the privacy notice (optional)
+  operatorContact  OPERATOR_CONTACT  where people ask about their data (optional)
+  hostingCountry   HOSTING_COUNTRY   the country of the AWS region (optional)
   hostName    HOST_NAME    the organisation's own name for the site (optional)
   certificateArn  CERTIFICATE_ARN  its ACM certificate, in the same region
   restoredTable   RESTORED_TABLE   a restored work table to use (optional)

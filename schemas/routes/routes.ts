@@ -80,6 +80,7 @@ export const routes = {
   openTask: defineRoute("/open"),
   passkeys: defineRoute("/passkeys"),
   pledgeLink: defineRoute("/pledge/{link}"),
+  privacy: defineRoute("/privacy"),
   questionLink: defineRoute("/question/{link}"),
   receipts: defineRoute("/receipts"),
   registry: defineRoute("/registry"),

@@ -24,6 +24,23 @@ export const TrustedProxies = z
     return list.split(",").every((range) => Range.safeParse(range.trim()).success);
   }, "must list IP addresses or CIDR ranges, as in 192.0.2.7,2001:db8::/32");
 
+const noticeLine = (maxLength: number) =>
+  z
+    .string()
+    .trim()
+    .max(maxLength, `must be at most ${maxLength} characters long`)
+    .regex(/^\P{Cc}*$/u, "must be one line of text");
+
+/** What the privacy notice says about the operator. Each is empty until it is configured. */
+export const OperatorSettings = z.object({
+  /** The organisation that holds the data. */
+  OPERATOR_NAME: noticeLine(100),
+  /** Where people send their requests about personal data. */
+  OPERATOR_CONTACT: noticeLine(120),
+  HOSTING_COUNTRY: noticeLine(40),
+});
+export type OperatorSettings = z.infer<typeof OperatorSettings>;
+
 /**
  * Every environment variable that a function may read. Each function receives only the keys that
  * its manifest entry lists.
@@ -46,6 +63,7 @@ export const Env = z.object({
   INSTALLATION_ID: NonEmptyString,
   /** The help phone number, shown on every email and page. */
   HELP_LINE: HelpLine,
+  ...OperatorSettings.shape,
   /** The site's base URL, without a trailing slash. `https` makes cookies secure. */
   PUBLIC_URL: z.url(),
   /** Origin that the browser uploads to and downloads from, for the content security policy. */

@@ -42,6 +42,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "help-officer", path: "/help/officer" },
     { name: "help-administrator", path: "/help/administrator", as: administrator },
     { name: "verify", path: "/verify" },
+    { name: "privacy", path: "/privacy" },
     { name: "decision-unknown", path: "/verify/99/2022" },
     { name: "decision-verified", path: decision },
     { name: "not-found", path: "/no-such-page" },

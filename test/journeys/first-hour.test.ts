@@ -88,7 +88,13 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
     const link = /\/sign-in\/code\?\S+/.exec(first?.text ?? "")?.[0] ?? "";
     await host.close();
     // The link survives a restart, which also applies the settings that only the operator can set.
-    host = await startHostIn(folder.path, { SEAL_DIR: seal.path, HELP_LINE: "024 1234 5678" });
+    host = await startHostIn(folder.path, {
+      SEAL_DIR: seal.path,
+      HELP_LINE: "024 1234 5678",
+      OPERATOR_NAME: "Liên minh HTX Việt Nam",
+      OPERATOR_CONTACT: "du-lieu@lmhtx.example",
+      HOSTING_COUNTRY: "Việt Nam",
+    });
     expect(host.demo, "demo data must not be loaded").toBe(false);
     const admin = createBrowser(host.url);
     // A mail scanner that submits the form as served neither signs in nor uses up the link.

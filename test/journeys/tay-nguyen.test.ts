@@ -237,8 +237,9 @@ it("sends each email once, within 72 columns, with one link and the help line", 
     const lines = text.split(/\r?\n/).filter((line) => !/^https?:\S+$/.test(line));
     expect(lines.filter((line) => line.length > 72)).toEqual([]);
     const links = text.match(/https?:\/\//g)?.length ?? 0;
-    // A digest has one link per section.
-    expect(links, subject).toBe(text.split(`\n${"-".repeat(72)}\n`).length);
+    for (const one of bodies) expect(one, subject).toContain(`${season.url}/privacy`);
+    // A digest has one link per section, and every footer links to the privacy notice.
+    expect(links - 1, subject).toBe(text.split(`\n${"-".repeat(72)}\n`).length);
   }
   const records = (await season.items("work")).filter(({ PK }) => PK.startsWith("MAIL#"));
   expect(records.map(({ state }) => state)).not.toContain("pending");

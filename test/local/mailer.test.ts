@@ -92,7 +92,11 @@ const mailerAt = (now: () => string, installation = "original", table: Partial<W
   sesMailer(
     { ...dynamoWorkTable(stores.tableName), ...table },
     { clock: { now }, random: systemRandom, stamp: signLink, operation: operationOf(installation) },
-    { from: "Suy Tôn <suy-ton@vca.example>", helpLine: "024" },
+    {
+      from: "Suy Tôn <suy-ton@vca.example>",
+      helpLine: "024",
+      privacyUrl: "https://suyton.example/privacy",
+    },
   );
 
 /** Runs `work` while the mail service is unreachable. */
@@ -317,7 +321,11 @@ describe("the mailer", () => {
       stamp: signLink,
       operation: operationOf("original"),
     };
-    const from = { from: "suy-ton@vca.example", helpLine: "024" };
+    const from = {
+      from: "suy-ton@vca.example",
+      helpLine: "024",
+      privacyUrl: "https://suyton.example/privacy",
+    };
     await sesMailer(bouncingTable, deps, from).send(aMail("swift-bounce"));
     expect(await recordOf("swift-bounce")).toMatchObject({ state: "bounced" });
     expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").retryPending(keepUnchanged)).toBe(0);
@@ -560,7 +568,11 @@ describe("an emailed link", () => {
       stamp: signLink,
       operation: operationOf("original"),
     };
-    const from = { from: "suy-ton@vca.example", helpLine: "024" };
+    const from = {
+      from: "suy-ton@vca.example",
+      helpLine: "024",
+      privacyUrl: "https://suyton.example/privacy",
+    };
     await expect(sesMailer(cutOff, deps, from).send(mailWithLink("cut-off-link"))).rejects.toThrow(
       Unavailable,
     );

@@ -1,3 +1,4 @@
+import { routes } from "../../../schemas/routes/routes.ts";
 import { readSetting } from "../../platform/setting.ts";
 import { provide } from "../../platform/inject.ts";
 import { dynamoMailRecords } from "../dynamodb/messaging/dynamo-mail-records.ts";
@@ -23,6 +24,7 @@ export const mailer = provide("mailer", () =>
     {
       from: readSetting("MAIL_FROM"),
       helpLine: readSetting("HELP_LINE"),
+      privacyUrl: `${readSetting("PUBLIC_URL")}${routes.privacy()}`,
     },
   ),
 );

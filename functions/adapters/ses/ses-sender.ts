@@ -16,11 +16,15 @@ const refusals = new Set(["MessageRejected", "BadRequestException", "AccessDenie
 /** `refused` says nothing about other emails. `unavailable` may be an outage. */
 type SendOutcome = "accepted" | "refused" | "unavailable";
 
-/** The fixed sender, `Name <address>`, and the phone number under every email. */
-export type SenderSettings = { readonly from: string; readonly helpLine: string };
+/** The fixed sender, `Name <address>`, and the phone number and link under every email. */
+export type SenderSettings = {
+  readonly from: string;
+  readonly helpLine: string;
+  readonly privacyUrl: string;
+};
 
 /** Creates a function that hands one email to SES. It logs and counts a failure. */
-export const sesSender = ({ from, helpLine }: SenderSettings) => {
+export const sesSender = ({ from, helpLine, privacyUrl }: SenderSettings) => {
   const sesClient = new SESv2Client({
     maxAttempts: 2,
     requestHandler: {
@@ -34,7 +38,7 @@ export const sesSender = ({ from, helpLine }: SenderSettings) => {
 
   const send = async (mail: Mail, attempt = 1): Promise<SendOutcome> => {
     try {
-      const { text, html } = withMailLayout(mail, helpLine);
+      const { text, html } = withMailLayout(mail, helpLine, privacyUrl);
       const toContent = (Data: string) => ({ Data, Charset: "UTF-8" });
       await sesClient.send(
         new SendEmailCommand({

@@ -12,6 +12,7 @@ import { TableNotes } from "../../platform/components/documents/spreadsheet.tsx"
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
+import { InformNominee } from "../submit/inform-nominee.page.tsx";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
 import { listMessages } from "../list/list.messages.ts";
@@ -153,6 +154,7 @@ const SubmitStep = ({ papers, left }: CreatedProps & { readonly left: number }) 
       back={{ href, label: messages.papers }}
     >
       <p>{messages.submitNext}</p>
+      <InformNominee />
     </ConfirmStep>
   );
 };

@@ -16,6 +16,7 @@ import { dossierMessages } from "../dossier/dossier.messages.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle } from "../eligibility/start.messages.ts";
 import { DossierSummary, GapLink } from "./dossier-summary.page.tsx";
+import { InformNominee } from "./inform-nominee.page.tsx";
 import { submitMessages } from "./submit.messages.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
@@ -60,6 +61,7 @@ export const SubmitNominationPage = (props: Props) => {
       <UnaddressedReasons list={list} />
       <DoubtNotice doubts={doubts} />
       <DossierSummary {...props} />
+      {nomination.nominee.kind === "individual" && <InformNominee />}
       {ready && (
         <>
           <h2>{messages.nextTitle}</h2>

@@ -17,6 +17,11 @@ export const submitMessages = defineMessages({
     text: "Nội dung đề nghị",
     files: "Giấy tờ",
     noFile: "Chưa có",
+    inform: {
+      before: "Đơn vị hãy báo cho người được đề nghị biết về hồ sơ của họ, và gửi họ",
+      link: "thông báo về dữ liệu cá nhân",
+      identityCards: "Không tải lên căn cước hay hộ chiếu: giấy tờ đã nộp thì không xóa được.",
+    },
     nextTitle: "Sau khi nộp",
     next: (place: string, due: string) =>
       `Hồ sơ tới ${place}, hạn xử lý ${due}. Ông/bà nhận được thư xác nhận ngay, và thư báo khi có kết quả hoặc cần bổ sung.`,
@@ -39,6 +44,12 @@ export const submitMessages = defineMessages({
     text: "Text of the nomination",
     files: "Documents",
     noFile: "None yet",
+    inform: {
+      before: "Tell each nominated person about their dossier, and send them the",
+      link: "privacy notice",
+      identityCards:
+        "Do not upload identity cards or passports: submitted papers cannot be erased.",
+    },
     nextTitle: "What happens next?",
     next: (place: string, due: string) =>
       `The dossier goes to ${place}, due ${due}. You will get a confirmation email at once, and another with the result or with what is missing.`,

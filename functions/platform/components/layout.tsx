@@ -76,7 +76,7 @@ export const DraftScript = () => {
   );
 };
 
-/** The footer: the product's purpose, the help line and the trial edition warning. */
+/** The footer: the product's purpose, the help line, the privacy notice and the trial edition warning. */
 const SiteFooter = () => {
   const { language, helpLine, mock } = usePageContext();
   const messages = uiMessages[language];
@@ -89,6 +89,9 @@ const SiteFooter = () => {
             {messages.help} <HelpLine line={helpLine} />
           </p>
         )}
+        <p>
+          <a href={routes.privacy()}>{messages.privacy}</a>
+        </p>
         {mock && (
           <p class="mock">
             <Icon name="alert" /> {messages.mock}

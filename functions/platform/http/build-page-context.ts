@@ -2,7 +2,7 @@ import * as providers from "../../adapters/providers.ts";
 import { createCsrfToken } from "./authentication.ts";
 import type { PageContext, Viewer } from "../pure/page-context.ts";
 import type { ParsedRequest } from "../request.ts";
-import { readHelpLine } from "../setting.ts";
+import { readHelpLine, readOperator } from "../setting.ts";
 
 /** Builds a request's page context. `csrfSecret` is the session cookie or the link token. */
 export const buildPageContext = (
@@ -18,5 +18,6 @@ export const buildPageContext = (
   csrfToken: createCsrfToken(csrfSecret),
   mock: process.env["SEAL_MODE"] !== "configured",
   helpLine: readHelpLine(),
+  operator: readOperator(),
   demoPeople: process.env["DEMO_PEOPLE"],
 });

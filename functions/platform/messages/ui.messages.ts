@@ -4,6 +4,7 @@ import { defineMessages } from "./catalogue.ts";
 export const uiMessages = defineMessages({
   vi: {
     product: "Suy Tôn",
+    privacy: "Thông báo về dữ liệu cá nhân",
     purpose: "Thi đua, khen thưởng – Liên minh Hợp tác xã Việt Nam",
     skip: "Đến nội dung chính",
     mainMenu: "Mục lục",
@@ -76,6 +77,7 @@ export const uiMessages = defineMessages({
   en: {
     search: { label: "Find a dossier", hint: "Reference, unit or person", act: "Find" },
     product: "Suy Tôn",
+    privacy: "Privacy notice",
     purpose: "Emulation and commendation – Vietnam Cooperative Alliance",
     skip: "Skip to the main content",
     mainMenu: "Menu",

@@ -1,3 +1,4 @@
+import type { OperatorSettings } from "../../../schemas/runtime/env.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 
@@ -20,6 +21,7 @@ export type PageContext = {
   readonly mock: boolean;
   /** The help phone number, shown in every page's footer. */
   readonly helpLine?: string | undefined;
+  readonly operator?: OperatorSettings | undefined;
   /** The URL of the demo's user picker. */
   readonly demoPeople?: string | undefined;
 };

@@ -1,10 +1,10 @@
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Messages for the page that shows the configured seal and help line. */
+/** Messages for the page that shows the operator's settings. */
 export const operationMessages = defineMessages({
   vi: {
-    title: "Con dấu và số điện thoại giúp đỡ",
-    lead: "Hai việc này do người vận hành máy chủ đặt. Ông/bà gửi cho người đó phần hướng dẫn dưới đây.",
+    title: "Con dấu, số điện thoại giúp đỡ và đơn vị giữ dữ liệu",
+    lead: "Những việc này do người vận hành máy chủ đặt. Ông/bà gửi cho người đó phần hướng dẫn dưới đây.",
     seal: "Con dấu và chữ ký số",
     sampleSeal: "Đang dùng con dấu mẫu",
     sampleSealNext:
@@ -16,14 +16,18 @@ export const operationMessages = defineMessages({
     sampleLine: (line: string) => `Đang là số mẫu: ${line}`,
     ownLine: (line: string) => `Đang là: ${line}`,
     lineNext: "Số này được ghi ở cuối mọi trang và mọi thư.",
+    privacy: "Đơn vị giữ dữ liệu cá nhân",
+    operatorMissing: "Chưa ghi đủ tên đơn vị, nơi liên hệ và nước đặt máy chủ",
+    operatorNamed: "Đã ghi tên đơn vị, nơi liên hệ và nước đặt máy chủ",
+    readNotice: "Xem thông báo mà mọi người đọc",
     selfHosted: "Máy chủ của Liên minh, thêm vào trước lệnh khởi động:",
     cloud: "Trên AWS, thêm vào cuối lệnh triển khai:",
     readme: "Chi tiết ở tệp README của phần mềm, mục “The organisation's own seal”.",
     back: "Về danh bạ",
   },
   en: {
-    title: "Seal and help line",
-    lead: "The server’s operator configures these two settings. Pass the instructions below on to them.",
+    title: "Seal, help line and data holder",
+    lead: "The server’s operator configures these settings. Pass the instructions below on to them.",
     seal: "Seal and signature",
     sampleSeal: "A sample seal is in use",
     sampleSealNext:
@@ -34,6 +38,10 @@ export const operationMessages = defineMessages({
     sampleLine: (line: string) => `This is a sample number: ${line}`,
     ownLine: (line: string) => `It is: ${line}`,
     lineNext: "The number appears at the bottom of every page and email.",
+    privacy: "Who holds the personal data",
+    operatorMissing: "The organisation, its contact or the hosting country is missing",
+    operatorNamed: "The organisation, its contact and the hosting country are set",
+    readNotice: "Read the notice that everyone sees",
     selfHosted: "On your own server, put this before the start command:",
     cloud: "On AWS, put this after the deploy command:",
     readme: "For details, see “The organisation's own seal” in the software’s README.",

@@ -2,10 +2,10 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { isSampleHelpLine } from "../setup/setup.rules.ts";
+import { isOperatorNamed, isSampleHelpLine } from "../setup/setup.rules.ts";
 import { operationMessages } from "./operation.messages.ts";
 
-/** Renders the configured seal and help line, each with the command that changes it. */
+/** Renders the operator's settings, each with the command that changes it. */
 export const OperationPage = () => {
   const pageContext = usePageContext();
   const messages = operationMessages[pageContext.language];
@@ -40,10 +40,34 @@ export const OperationPage = () => {
           cloud='-c "helpLine=024 1234 5678 (giờ hành chính)"'
         />
       </section>
+      <OperatorSection />
       <p>
         <a href={routes.registry()}>{messages.back}</a>
       </p>
     </Layout>
+  );
+};
+
+const OperatorSection = () => {
+  const { language, operator } = usePageContext();
+  const messages = operationMessages[language];
+  const isNamed = isOperatorNamed(operator);
+  return (
+    <section aria-labelledby="privacy">
+      <h2 id="privacy">{messages.privacy}</h2>
+      <Notice
+        kind={isNamed ? "done" : "warning"}
+        title={isNamed ? messages.operatorNamed : messages.operatorMissing}
+      >
+        <p>
+          <a href={routes.privacy()}>{messages.readNotice}</a>
+        </p>
+      </Notice>
+      <SetupCommands
+        selfHosted='OPERATOR_NAME="…" OPERATOR_CONTACT="…" HOSTING_COUNTRY="…"'
+        cloud='-c "operatorName=…" -c "operatorContact=…" -c "hostingCountry=…"'
+      />
+    </section>
   );
 };
 

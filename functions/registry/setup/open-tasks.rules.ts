@@ -13,7 +13,7 @@ export const canSeeSetupTasks = ({ viewer, demoPeople = "" }: PageContext): bool
 
 /** Returns the setup checklist while any task is unfinished, otherwise an empty list. */
 export const pendingSetupChecklist = (
-  { viewer, mock, helpLine }: PageContext,
+  { viewer, mock, helpLine, operator }: PageContext,
   facts: Omit<SetupState, "helpLine" | "administrator" | "sampleSeal">,
 ): readonly SetupTask[] => {
   if (!viewer) return [];
@@ -21,6 +21,7 @@ export const pendingSetupChecklist = (
     ...facts,
     administrator: viewer.person,
     helpLine,
+    operator,
     sampleSeal: mock,
   });
   return tasks.every(({ done }) => done) ? [] : tasks;

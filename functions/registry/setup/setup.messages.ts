@@ -57,6 +57,10 @@ export const setupMessages = defineMessages({
         title: "Số điện thoại giúp đỡ",
         hint: "Đang là số mẫu. Số này được ghi ở cuối mọi trang và mọi thư.",
       },
+      privacy: {
+        title: "Thông báo về dữ liệu cá nhân",
+        hint: "Thông báo cần tên đơn vị giữ dữ liệu, nơi liên hệ và nước đặt máy chủ.",
+      },
       season: {
         title: "Mở nhận hồ sơ",
         hint: "Mở một đợt xét. Từ ngày đầu của đợt, hợp tác xã nộp được hồ sơ.",
@@ -109,6 +113,10 @@ export const setupMessages = defineMessages({
       "help-line": {
         title: "Help line",
         hint: "This is a sample number. It appears at the bottom of every page and email.",
+      },
+      privacy: {
+        title: "Privacy notice",
+        hint: "The notice needs the organisation that holds the data, its contact and the hosting country.",
       },
       season: {
         title: "Open for nominations",

@@ -2,6 +2,7 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Person, Season } from "../../../schemas/registry/registry.ts";
+import type { OperatorSettings } from "../../../schemas/runtime/env.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
@@ -22,6 +23,7 @@ export type SetupState = Staffing & {
   /** The administrator viewing the checklist. */
   readonly administrator: Person;
   readonly helpLine: string | undefined;
+  readonly operator?: OperatorSettings | undefined;
   /** True if decisions would carry the sample seal. */
   readonly sampleSeal: boolean;
 };
@@ -38,6 +40,7 @@ export type SetupTask = {
     | "officers"
     | "seal"
     | "help-line"
+    | "privacy"
     | "season";
   readonly done: boolean;
   /** Omitted while the task depends on an earlier one. */
@@ -106,6 +109,11 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
       done: !isSampleHelpLine(state.helpLine),
       href: `${routes.registryOperation()}#help-line`,
     },
+    {
+      name: "privacy",
+      done: isOperatorNamed(state.operator),
+      href: `${routes.registryOperation()}#privacy`,
+    },
     buildSeasonTask(state),
   ];
 };
@@ -169,6 +177,9 @@ const buildSeasonTask = ({ day, seasons }: SetupState): SetupTask => {
   if (next.opens <= day) return { name: "season", done: true };
   return { name: "season", done: false, href: routes.registrySeason(next.id), opens: next.opens };
 };
+
+export const isOperatorNamed = (operator: OperatorSettings | undefined): boolean =>
+  operator !== undefined && !Object.values(operator).includes("");
 
 /** Returns whether the help line is unset or still the sample number. */
 export const isSampleHelpLine = (line: string | undefined): boolean =>

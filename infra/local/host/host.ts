@@ -34,6 +34,7 @@ import {
   endpointVariables,
   readExternalS3,
   readHelpLine,
+  readOperatorSettings,
   readTrustedProxies,
   createEnvBuilder,
 } from "./settings.ts";
@@ -139,6 +140,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     endpoints: (await options.overrideEndpoints?.(endpoints)) ?? endpoints,
     seal: readSealSettings(env),
     helpLine: readHelpLine(env),
+    operatorSettings: readOperatorSettings(env),
     trustedProxies: readTrustedProxies(env),
     demoPeople: demo ? signInPath : "",
   });

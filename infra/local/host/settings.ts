@@ -1,5 +1,10 @@
 import type { FunctionSpec } from "../../../functions/manifest.ts";
-import { type Env, HelpLine, TrustedProxies } from "../../../schemas/runtime/env.ts";
+import {
+  type Env,
+  HelpLine,
+  OperatorSettings,
+  TrustedProxies,
+} from "../../../schemas/runtime/env.ts";
 import type { ExternalS3 } from "../../../schemas/runtime/external-s3.ts";
 import { type Access, operator } from "../access.ts";
 import { type IndexLag, spreadDelays } from "../emulators/dynamodb/index-lag.ts";
@@ -19,6 +24,7 @@ type EnvironmentSources = {
   readonly serverMode?: { readonly publicUrl: string; readonly mailFrom: string } | undefined;
   readonly seal: Pick<Env, "SEAL_MODE" | "TSA_URL">;
   readonly helpLine: Env["HELP_LINE"];
+  readonly operatorSettings: OperatorSettings;
   readonly trustedProxies?: Env["TRUSTED_PROXIES"];
   readonly demoPeople: Env["DEMO_PEOPLE"];
 };
@@ -54,6 +60,7 @@ const allVariables = ({
   serverMode,
   seal,
   helpLine,
+  operatorSettings,
   trustedProxies = "",
   demoPeople,
 }: Omit<EnvironmentSources, "functions" | "access">): Env => ({
@@ -67,6 +74,7 @@ const allVariables = ({
   DECISION_MACHINE_ARN: machines.decision,
   MAIL_FROM: serverMode?.mailFrom ?? localConfig.mailFrom,
   HELP_LINE: helpLine,
+  ...operatorSettings,
   PUBLIC_URL: serverMode?.publicUrl ?? publicUrl,
   STORE_ORIGIN: serverMode?.publicUrl ?? new URL(endpoints.s3).origin,
   BALLOT_KEY_ID: localConfig.keys.ballots,
@@ -89,6 +97,18 @@ export const readHelpLine = (
   if (parsed.success) return parsed.data;
   throw new StartFailure(`HELP_LINE is "${text}": it ${parsed.error.issues[0]?.message ?? ""}`);
 };
+
+export function readOperatorSettings(
+  env: Readonly<Record<string, string | undefined>>,
+): OperatorSettings {
+  const { success, data, error } = OperatorSettings.safeParse(
+    Object.fromEntries(OperatorSettings.keyof().options.map((name) => [name, env[name] ?? ""])),
+  );
+  if (success) return data;
+  throw new StartFailure(
+    error.issues.map(({ path, message }) => `${path.join(".")} ${message}`).join("; "),
+  );
+}
 
 export const readTrustedProxies = (
   env: Readonly<Record<string, string | undefined>>,

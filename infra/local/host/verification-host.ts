@@ -24,6 +24,7 @@ import {
   type ServiceName,
   createEnvBuilder,
   readExternalS3,
+  readOperatorSettings,
 } from "./settings.ts";
 import { tableDefinitions } from "./tables.ts";
 
@@ -116,6 +117,7 @@ export const startVerificationHost = async (
     publicUrl: unusedEndpoint,
     seal: readSealSettings(env),
     helpLine: localConfig.helpLine,
+    operatorSettings: readOperatorSettings({}),
     demoPeople: "",
   });
   const log = openLogFile(join(folder.path, "logs", "verify.jsonl"), () => undefined);

@@ -58,6 +58,7 @@ function readLinks({ host }: World, text: string): Email["links"] {
   return [...urls]
     .map((url) => new URL(url))
     .filter(({ origin, pathname }) => origin === host.url && !isLeftOut(pathname))
+    .filter(({ pathname }) => pathname !== "/privacy")
     .map(({ pathname, search }) => ({ path: pathname + search, route: routeOf(pathname) }));
 }
 

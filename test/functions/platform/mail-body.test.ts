@@ -24,6 +24,6 @@ it.each(blocks.map((block) => [block.kind, block] as const))(
 );
 
 it("escapes markup in the subject and the help line", () => {
-  const { html } = withMailLayout({ subject: hostile, text: "", html: "" }, hostile);
+  const { html } = withMailLayout({ subject: hostile, text: "", html: "" }, hostile, hostile);
   expect(html).not.toContain("<img");
 });

@@ -1,7 +1,12 @@
 import * as z from "zod";
 import { StartFailure } from "../../errors.ts";
 import { readSealSettings } from "../data-folder/seal-folder.ts";
-import { endpointVariables, readHelpLine, readTrustedProxies } from "../settings.ts";
+import {
+  endpointVariables,
+  readHelpLine,
+  readOperatorSettings,
+  readTrustedProxies,
+} from "../settings.ts";
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -49,6 +54,7 @@ export function readServerSettings(env: Variables): ServerSettings {
     throw new StartFailure(`${external} cannot be used with SMTP_URL: unset one of them`);
   // The host reads these later, when it has already written to the data folder.
   readHelpLine(env);
+  readOperatorSettings(env);
   readSealSettings(env);
   readAddress(env, "ADMIN_EMAIL");
   return { publicUrl: url.origin, mailFrom, alarmEmail: readAddress(env, "ALARM_EMAIL"), smtp };

@@ -48,7 +48,11 @@ it("sends reminders and restarts workflows although 10,000 emails are queued", a
   const outbox = sesMailer(
     table,
     { clock, operation, random, stamp: kmsRecordSigner(localConfig.keys.access) },
-    { from: "Suy Tôn <suy-ton@vca.example>", helpLine: "024" },
+    {
+      from: "Suy Tôn <suy-ton@vca.example>",
+      helpLine: "024",
+      privacyUrl: "https://suyton.example/privacy",
+    },
   );
   // Each email takes two seconds and is then dropped, so the test needs no mail service.
   const retryPending: Mailer["retryPending"] = (_refresh, options) =>
