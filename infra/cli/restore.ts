@@ -1,6 +1,7 @@
 import { commandLine, inDataFolder, startCommandLine } from "../installation.ts";
 import { restoreBackup, replaceArgument } from "../local/host/backup/restore-backup.ts";
 import { describeLaterDecisions } from "../local/host/backup/carry-issued.ts";
+import { isServerFolder } from "../local/host/data-folder/server-folder.ts";
 import { describeError } from "../local/errors.ts";
 
 const usage = `usage: ${commandLine("restore")} <folder of a backup> [${replaceArgument}]
@@ -20,11 +21,16 @@ if (backupFolder === undefined || extraArgs.length > 0) {
       confirmation,
       process.env["LAST_DECISION"],
     );
-    const start = inDataFolder(dataDir, startCommandLine);
+    const start = isServerFolder(dataDir)
+      ? "the server, started with its own variables (systemctl start suy-ton),"
+      : inDataFolder(dataDir, startCommandLine);
     const goLive = inDataFolder(dataDir, commandLine("go-live"));
     console.log(`${dataDir} is restored to ${madeAt}; ${start} continues from there.`);
     console.log(`It sends no email and calls no webhook until you run: ${goLive}`);
-    if (previousDataPath !== undefined) console.log(`The previous data is in ${previousDataPath}.`);
+    if (previousDataPath !== undefined)
+      console.log(
+        `The previous data is in ${previousDataPath}. It includes the keys: delete it once you no longer need it.`,
+      );
     console.log(describeLaterDecisions(laterDecisions));
   } catch (error) {
     console.error(`suy-ton: ${describeError(error)}`);

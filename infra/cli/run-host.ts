@@ -38,7 +38,10 @@ export const runHost = async (): Promise<void> => {
   };
   for (const signal of ["SIGTERM", "SIGINT", "SIGHUP"] as const) {
     process.on(signal, () => {
-      shutDown(0);
+      // Operators and log rotation send a service SIGHUP, and systemd restarts none that it ends.
+      if (signal === "SIGHUP" && isServer())
+        console.error("suy-ton: SIGHUP ignored; restart to load new settings");
+      else shutDown(0);
     });
   }
   routeUncaughtErrors(onFatalError);
@@ -78,8 +81,10 @@ export const runHost = async (): Promise<void> => {
   }
 };
 
+const isServer = () => (process.env["SMTP_URL"] ?? "") !== "";
+
 const loadServerMode = async (dataDir: string, port: number) => {
-  if ((process.env["SMTP_URL"] ?? "") === "") return undefined;
+  if (!isServer()) return undefined;
   const { prepareServerMode } = await import("../local/host/server/server-mode.ts");
   return prepareServerMode(process.env, { dataDir, port });
 };

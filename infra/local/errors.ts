@@ -23,6 +23,9 @@ export const isEnvironmentError = (error: unknown): boolean =>
   error instanceof StartFailure ||
   [error, causeOf(error)].some((candidate) => errorCodeOf(candidate) !== undefined);
 
+export const isDiskFullError = (error: unknown): boolean =>
+  ["ENOSPC", "EDQUOT"].includes(errorCodeOf(error) ?? "");
+
 const causeOf = (error: unknown) => (error instanceof Error ? error.cause : undefined);
 
 /** The host cannot start or continue. The message is written for the operator. */

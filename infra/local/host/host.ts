@@ -18,7 +18,7 @@ import { createAsyncInvoker, createEventDispatchers } from "./functions/async-in
 import { openLogFile } from "./monitoring/log-file.ts";
 import { ensureMachines } from "./machines.ts";
 import { writeFolderMarker } from "./migrations/folder-marker.ts";
-import { migrateTable, prepareFolder } from "./migrations/migrate-folder.ts";
+import { migrateTable, prepareFolder, printMigration } from "./migrations/migrate-folder.ts";
 import { readTableFormat } from "./migrations/table-marker.ts";
 import { createHostMonitor } from "./monitoring/host-monitor.ts";
 import { startSchedules } from "./schedules.ts";
@@ -87,7 +87,9 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   cleanup.defer(server.close);
   if (!serverMode) folder.announce(server.url);
   const log = (name: string) => {
-    const file = openLogFile(join(folder.path, "logs", name), onFatalError);
+    const file = openLogFile(join(folder.path, "logs", name), (error) => {
+      if (serverMode?.disk.noteWriteError(error) !== true) onFatalError(error);
+    });
     logs.defer(file.close);
     return monitor.watchLog(file);
   };
@@ -157,17 +159,8 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   );
   // Workflows and requests wait until the data has the current format.
   if (tableFormat !== currentDataFormat && "MigrateData" in functions) {
-    const { from, to, warnings } = await migrateTable(
-      folder.path,
-      folderState,
-      invokeOrThrow(functionRunner.invoke),
-    );
-    if (from < to)
-      console.error(`suy-ton: migrated ${folder.path} from data format ${from} to ${to}`);
-    if (warnings) {
-      const heading = `suy-ton: the migration gave ${warnings.count} warnings; see logs/functions.jsonl`;
-      console.error([heading, ...warnings.first].join("\n  "));
-    }
+    const call = invokeOrThrow(functionRunner.invoke);
+    printMigration(folder.path, await migrateTable(folder.path, folderState, call));
   }
   writeFolderMarker(folder.path, { format: currentDataFormat, completed: [] });
   const watch =
@@ -178,6 +171,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
           downtime,
           invoke: functionRunner.invoke,
           hasOwnDatabase: services.dynamodb !== undefined,
+          refusesForms: () => serverMode?.disk.state() === "full",
           onFatalError,
         })
       : undefined;
@@ -214,7 +208,11 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     aroundRoute: (request, body, invokeRoute) =>
       extension?.aroundRoute(request, body, invokeRoute) ?? invokeRoute(),
     limits: options.gatewayLimits,
-    isSendingHeld: watch?.isHeld,
+    findTrouble: () => {
+      const isHeld = watch?.isHeld() === true;
+      if (serverMode) return serverMode.findTrouble(monitor.figures(), isHeld);
+      return isHeld ? "sending-held" : undefined;
+    },
   });
   const parts = { access, clock, endpoints, folder, gateway, invoke, monitor, watch };
   server.serve((await serverMode?.attach(parts, cleanup)) ?? warnOfOtherHostName(gateway));

@@ -8,7 +8,7 @@ import { startTestHost } from "./test-host.ts";
 const fixture = (file: string) => `test/local/host/fixtures/${file}` as `functions/${string}.ts`;
 const page = { env: [], grants: {}, timeout: 300 } as const;
 
-const functions: Readonly<Record<string, FunctionSpec>> = {
+export const gatedFunctions: Readonly<Record<string, FunctionSpec>> = {
   WaitAtGate: { ...page, routes: { "GET|POST /gated": fixture("wait-at-gate.ts") } },
   TimeOut: { ...page, timeout: 1, routes: { "POST /brief": fixture("wait-at-gate.ts") } },
   WaitInStep: { ...page, on: "task", entry: fixture("wait-at-gate.ts") },
@@ -35,7 +35,7 @@ export const startGatedHost = async (gatewayLimits: GatewayLimits = {}) => {
     arrivals.emit("arrival");
     return Promise.resolve();
   });
-  const host = await startTestHost({ functions, gatewayLimits });
+  const host = await startTestHost({ functions: gatedFunctions, gatewayLimits });
   const open = () => {
     isOpen = true;
     for (const response of held.splice(0)) response.end();

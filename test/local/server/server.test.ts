@@ -55,6 +55,9 @@ it("goes from the first email to a signed decision with delivered emails only", 
   };
   await using firstHost = startAt(demoStartMs, env);
   await firstHost.ready();
+  const readHealth = async (): Promise<unknown> => (await fetch(`${site}/healthz`)).json();
+  void firstHost.kill("SIGHUP");
+  await vi.waitUntil(() => firstHost.stderr().includes("SIGHUP ignored"), patience);
 
   for (const path of ["", "/mail", "/sign-in", "/clock", "/endpoints", "/metrics", "/tour"])
     expect((await fetch(`${site}/_local${path}`)).status, path).toBe(404);
@@ -94,6 +97,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
   inbox.refusals.set(reviewer, "550 5.4.5 Daily user sending limit exceeded");
   await submitNomination(site, id, officer);
   await vi.waitUntil(() => firstHost.stderr().includes("sending limit (550 5.4.5)"), patience);
+  expect(await readHealth()).toMatchObject({ status: "mail-failing" });
   await inbox.stop();
   inbox.refusals.clear();
   expect(await firstHost.kill("SIGTERM")).toBe(0);
@@ -101,6 +105,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
   await host.ready();
   await inbox.restart();
   await run("invoke", "SweepDeadlines");
+  expect(await readHealth()).toEqual({ status: "ok" });
   expect(
     inbox.mails.filter(({ to, text }) => to === reviewer && text.includes("/review/")),
   ).toHaveLength(1);

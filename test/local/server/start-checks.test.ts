@@ -92,6 +92,35 @@ it("needs the mail server for the first start only", async () => {
   expect(printed).toHaveBeenLastCalledWith(expect.stringContaining("emails stay queued"));
 });
 
+it("starts an established server whose password was changed, and says so", async () => {
+  using printed = vi.spyOn(console, "error").mockImplementation(() => undefined);
+  await using inbox = await startSmtpInbox();
+  const folder = await createTestFolder();
+  markServerFolder(folder);
+  using mode = await prepare(inbox.url("hunter2"), folder);
+  expect(printed).toHaveBeenLastCalledWith(expect.stringContaining("user name or password (535)"));
+  expect(mode.findTrouble([], false)).toBe("mail-failing");
+});
+
+it.each([
+  ["https://thidua.coop.example", "thidua.coop.example"],
+  ["http://localhost:3000", "suyton.example"],
+  ["http://127.0.0.1:3000", "suyton.example"],
+])("greets the mail server from %s as %s", async (PUBLIC_URL, name) => {
+  const greetings: string[] = [];
+  await using inbox = await startSmtpInbox({
+    onAuth: (_auth, { hostNameAppearsAs }, done) => {
+      greetings.push(hostNameAppearsAs);
+      done(null, { user: "suyton" });
+    },
+  });
+  const env = { ...settings, PUBLIC_URL, SMTP_URL: inbox.url() };
+  const client = createSmtpClient(readServerSettings(env).smtp);
+  onTestFinished(client.close);
+  await client.checkLogin();
+  expect(greetings).toEqual([name]);
+});
+
 it.each([
   ["demonstration.txt", "", "holds a demonstration"],
   ["loaded-demo.txt", "", "holds a demonstration"],

@@ -1,6 +1,7 @@
-import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync } from "node:fs";
+import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { backup, DatabaseSync } from "node:sqlite";
+import { listDataEntries } from "../data-folder/data-entries.ts";
 import { assertFolderUsable } from "../data-folder/data-folder.ts";
 import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { endpointVariables } from "../settings.ts";
@@ -51,7 +52,7 @@ export const makeBackup = async (
   await copyDatabases(dataDir, destination);
   // Files are immutable and written before any row refers to them, so they can be copied after the
   // databases.
-  for (const path of listFilesRecursively(dataDir).filter((file) => !excludedPaths.test(file))) {
+  for (const path of listDataFiles(dataDir).filter((file) => !excludedPaths.test(file))) {
     mkdirSync(dirname(join(destination, path)), { recursive: true });
     try {
       copyFileSync(join(dataDir, path), join(destination, path));
@@ -62,6 +63,13 @@ export const makeBackup = async (
   }
   return writeBackupManifest(destination, new Date().toISOString());
 };
+
+const listDataFiles = (dataDir: string): string[] =>
+  listDataEntries(dataDir).flatMap((name) =>
+    statSync(join(dataDir, name), { throwIfNoEntry: false })?.isDirectory() === true
+      ? listFilesRecursively(join(dataDir, name)).map((file) => `${name}/${file}`)
+      : name,
+  );
 
 const copyDatabases = async (dataDir: string, destination: string): Promise<void> => {
   using connections = new DisposableStack();

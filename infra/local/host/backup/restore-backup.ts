@@ -1,8 +1,17 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { listDataEntries, restoreStagingName } from "../data-folder/data-entries.ts";
 import { lockDataFolder } from "../data-folder/data-folder.ts";
-import { StartFailure } from "../../errors.ts";
-import { assertDataFolderWritable, assertWritable } from "../data-folder/writable-folder.ts";
+import { errorCodeOf, StartFailure } from "../../errors.ts";
+import { assertDataFolderWritable } from "../data-folder/writable-folder.ts";
 import { carryIssuedObjects, claimLastNumber } from "./carry-issued.ts";
 import { verifyBackup } from "./contents.ts";
 import { writeSendingState } from "./sending-state.ts";
@@ -20,7 +29,7 @@ type RestoreResult = {
 
 /**
  * Restores a backup into the data folder. A damaged or newer backup changes nothing. Existing data
- * is replaced only if the caller confirms, and is moved to a sibling folder. The restored data
+ * is replaced only if the caller confirms, and is moved aside. The restored data
  * sends nothing until it is declared live.
  */
 export const restoreBackup = async (
@@ -32,9 +41,7 @@ export const restoreBackup = async (
   const { files, madeAt } = await verifyBackup(backupFolder);
   const path = resolve(dataDir);
   assertDataFolderWritable(path);
-  // The backup is assembled beside the data folder and then renamed.
-  assertWritable(dirname(path), "set DATA_DIR");
-  const isUsed = existsSync(path) && readdirSync(path).length > 0;
+  const isUsed = existsSync(path) && listDataEntries(path).length > 0;
   if (isUsed && confirmation !== replaceArgument) {
     throw new StartFailure(
       `${dataDir} holds data: to replace it with the backup, add the argument "${replaceArgument}"; the existing data is moved aside`,
@@ -42,27 +49,54 @@ export const restoreBackup = async (
   }
   // Throws while a host is using the folder.
   const folder = lockDataFolder(path);
+  // Inside the data folder, because a mount point cannot be renamed and its parent is another disk.
+  const stagingPath = join(path, restoreStagingName);
+  let isHalfReplaced = existsSync(stagingPath);
   try {
-    const stagingPath = `${path}.restoring`;
     rmSync(stagingPath, { recursive: true, force: true });
+    // The host requires this folder, and a backup made before the first upload has no file in it.
+    mkdirSync(join(stagingPath, "s3/objects"), { recursive: true, mode: 0o700 });
     for (const { path: file } of files) {
       mkdirSync(dirname(join(stagingPath, file)), { recursive: true, mode: 0o700 });
       copyFileSync(join(backupFolder, file), join(stagingPath, file));
     }
-    // The host requires this folder, and a backup made before the first upload has no file in it.
-    mkdirSync(join(stagingPath, "s3/objects"), { recursive: true, mode: 0o700 });
     const laterDecisions = carryIssuedObjects(path, stagingPath);
     if (lastDecision !== undefined) claimLastNumber(stagingPath, lastDecision);
     writeSendingState(stagingPath, "held");
-    const previousDataPath = isUsed ? `${path}.before-${formatTimestamp(new Date())}` : undefined;
-    if (previousDataPath === undefined) rmSync(path, { recursive: true });
-    else renameSync(path, previousDataPath);
-    renameSync(stagingPath, path);
+    if (statSync(path).uid === process.getuid?.()) chmodSync(path, 0o700);
+    const previousName = `before-${formatTimestamp(new Date())}`;
+    if (isUsed) mkdirSync(join(path, previousName), { mode: 0o700 });
+    isHalfReplaced = true;
+    moveData(path, join(path, previousName));
+    moveData(stagingPath, path);
+    isHalfReplaced = false;
+    const previousDataPath = isUsed ? moveBeside(path, previousName) : undefined;
     return { madeAt, previousDataPath, laterDecisions };
   } finally {
+    rmSync(stagingPath, { recursive: true, force: true });
+    // The empty folder keeps a host from starting on mixed data.
+    if (isHalfReplaced) mkdirSync(stagingPath);
     folder.release();
   }
 };
 
+const moveData = (from: string, to: string): void => {
+  for (const name of listDataEntries(from)) renameSync(join(from, name), join(to, name));
+};
+
+/** The parent is another disk, cannot be written, or already has that name. */
+const cannotMoveCodes = new Set(["EXDEV", "EACCES", "EPERM", "EROFS", "ENOTEMPTY"]);
+
+/** Moves a subfolder beside its parent if it can. Returns where it is. */
+const moveBeside = (folder: string, name: string): string => {
+  try {
+    renameSync(join(folder, name), `${folder}.${name}`);
+    return `${folder}.${name}`;
+  } catch (error) {
+    if (!cannotMoveCodes.has(errorCodeOf(error) ?? "")) throw error;
+    return join(folder, name);
+  }
+};
+
 const formatTimestamp = (at: Date): string =>
-  at.toISOString().slice(0, 19).replaceAll(/[:T]/gu, "-");
+  at.toISOString().slice(0, 23).replaceAll(/[:T.]/gu, "-");

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { readFolderMarker } from "../migrations/folder-marker.ts";
 import { StartFailure } from "../../errors.ts";
+import { restoreStagingName } from "./data-entries.ts";
 import { assertDataFolderWritable } from "./writable-folder.ts";
 
 /** A data folder locked by this host until it is released or the process ends. */
@@ -25,8 +26,10 @@ export class FolderInUse extends StartFailure {
   }
 }
 
-/** Refuses a data folder of a newer format or without write permission. Changes nothing, not even the lock. */
+/** Refuses a data folder that is half restored, of a newer format or not writable. Changes nothing. */
 export const assertFolderUsable = (folder: string): void => {
+  if (existsSync(join(folder, restoreStagingName)))
+    throw new StartFailure(`${folder} has an unfinished restore: let it end, or restore again`);
   if (existsSync(join(folder, "format.json"))) readFolderMarker(folder);
   assertDataFolderWritable(folder);
 };

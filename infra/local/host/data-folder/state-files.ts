@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { closeSync, fsyncSync, openSync, readFileSync, renameSync, writeSync } from "node:fs";
+import { closeSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { decodeUnicode } from "../../../../schemas/values/decode-text.ts";
@@ -23,7 +23,8 @@ export const writeFileAtomically = (path: string, text: string): void => {
   const tempPath = `${path}.draft`;
   const file = openSync(tempPath, "w", 0o600);
   try {
-    writeSync(file, text);
+    // On a full disk, `writeSync` can write a part and report no error.
+    writeFileSync(file, text);
     fsyncSync(file);
   } finally {
     closeSync(file);

@@ -11,14 +11,37 @@ const busyHeaders = { "retry-after": String(retryAfterSeconds), connection: "clo
 /** Bounds the page, which is many times the size of a body of empty fields. */
 const maxKeptFields = 2_000;
 
+const busy = {
+  title: "Hệ thống đang bận",
+  titleEn: "The system is busy.",
+  status: 503,
+  wait: { vi: "Xin đợi vài giây", en: "Wait a few seconds" },
+} as const;
+
 /** A function that timed out may have written something. Every form is safe to send twice. */
 const outcomes = {
-  refused: { vi: "Chưa có gì được ghi.", en: "Nothing was recorded." },
+  refused: { ...busy, problem: 503, vi: "Chưa có gì được ghi.", en: "Nothing was recorded." },
   "timed out": {
+    ...busy,
+    problem: 500,
     vi: "Chưa rõ nội dung đã được ghi hay chưa. Gửi lại không làm ghi hai lần.",
     en: "Your input may or may not have been recorded. Sending it again does not record it twice.",
   },
+  "disk full": {
+    title: "Máy chủ đã hết chỗ lưu",
+    titleEn: "The server’s disk is full.",
+    status: 507,
+    problem: 507,
+    wait: {
+      vi: "Xin báo người vận hành máy chủ, đợi có chỗ",
+      en: "Tell the server’s operator, wait until there is space",
+    },
+    vi: "Chưa có gì được ghi. Dữ liệu đã có vẫn còn nguyên.",
+    en: "Nothing was recorded. The stored data is intact.",
+  },
 } as const;
+
+type Advice = { readonly vi: string; readonly en: string };
 
 /** The health check's response while the host refuses requests. */
 export const overloadedHealthReply = (): Reply => {
@@ -27,7 +50,7 @@ export const overloadedHealthReply = (): Reply => {
 };
 
 /**
- * Builds the 503 for a request that the host has no room for. It carries a posted form in hidden
+ * Builds the refusal of a request that the host has no room for. It carries a posted form in hidden
  * fields. A file or a discarded body stays with the browser, which sends it again on reload.
  */
 export const busyReply = (
@@ -36,24 +59,23 @@ export const busyReply = (
   outcome: keyof typeof outcomes = "refused",
 ): Reply => {
   const { accept } = request.headers;
+  const { title, titleEn, status, problem, wait, vi, en } = outcomes[outcome];
   if (request.method !== "POST" || prefersJson(accept))
-    return problemReply(outcome === "refused" ? 503 : 500, accept, busyHeaders);
-  const { vi, en } = outcomes[outcome];
-  const title = "Hệ thống đang bận";
+    return problemReply(problem, accept, busyHeaders);
   const form = body && isOwnForm(request) ? body.toString() : undefined;
   const canKeep = form !== undefined && form.split("&", maxKeptFields + 1).length <= maxKeptFields;
   // As on the product's pages. The form then passes its check of `Origin` under any host name.
   const referrerPolicy = "no-referrer";
   return {
-    status: 503,
+    status,
     headers: { ...plainPageHeaders, ...busyHeaders, "referrer-policy": referrerPolicy },
     body: renderPlainPage({
       title,
       referrerPolicy,
       body: markup`<h1>${title}</h1>
 <p>${vi}</p>
-<p lang="en" class="muted">The system is busy. ${en}</p>
-${canKeep ? renderKeptForm(form) : reloadAdvice}`,
+<p lang="en" class="muted">${titleEn} ${en}</p>
+${canKeep ? renderKeptForm(form, wait) : renderReloadAdvice(wait)}`,
     }),
   };
 };
@@ -69,15 +91,17 @@ const isOwnForm = ({ headers }: IncomingMessage): boolean => {
   return origin === undefined || URL.parse(origin)?.host === host;
 };
 
-const reloadAdvice = markup`<p>Xin đợi vài giây, rồi tải lại trang này và đồng ý gửi lại: trình duyệt vẫn giữ nội dung và tệp của ông/bà.</p>
-<p lang="en" class="muted">Wait a few seconds, then reload this page and confirm: your browser still has your input and files.</p>`;
+const renderReloadAdvice = (
+  wait: Advice,
+) => markup`<p>${wait.vi}, rồi tải lại trang này và đồng ý gửi lại: trình duyệt vẫn giữ nội dung và tệp của ông/bà.</p>
+<p lang="en" class="muted">${wait.en}, then reload this page and confirm: your browser still has your input and files.</p>`;
 
 /** A form without `action` posts to the page's own URL, which is that of the refused request. */
-const renderKeptForm = (form: string) => {
+const renderKeptForm = (form: string, wait: Advice) => {
   const fields = [...new URLSearchParams(form)].map(
     ([name, value]) => markup`<input type="hidden" name="${name}" value="${value}">`,
   );
-  return markup`<p>Nội dung của ông/bà vẫn còn. Xin đợi vài giây rồi bấm “Gửi lại”.</p>
-<p lang="en" class="muted">Your input is still here. Wait a few seconds, then press “Send again”.</p>
+  return markup`<p>Nội dung của ông/bà vẫn còn. ${wait.vi} rồi bấm “Gửi lại”.</p>
+<p lang="en" class="muted">Your input is still here. ${wait.en}, then press “Send again”.</p>
 <form method="post">${fields}<button class="button">Gửi lại <span lang="en">(Send again)</span></button></form>`;
 };

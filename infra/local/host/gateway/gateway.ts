@@ -10,6 +10,7 @@ import type { LogFile } from "../monitoring/log-file.ts";
 import { type AdmissionLimits, createAdmission } from "./admission.ts";
 import { type BufferLimits, createBufferBudget, largeBodyBytes } from "./buffer-budget.ts";
 import { busyReply, overloadedHealthReply } from "./busy-reply.ts";
+import { type HealthTrouble, healthTroubles } from "./health-troubles.ts";
 import { parseHttpResult } from "./http-result.ts";
 import { buildHttpEvent } from "./http-event.ts";
 import { maxBodyBytes, maxFileFormBytes, readReservedBody } from "./limited-body.ts";
@@ -34,7 +35,7 @@ type GatewayDeps = {
   readonly clock: VirtualClock;
   readonly log: LogFile;
   readonly limits?: GatewayLimits | undefined;
-  readonly isSendingHeld?: (() => boolean) | undefined;
+  readonly findTrouble?: () => HealthTrouble | undefined;
   /** Handles the host's own paths. Returns `undefined` for any other. A server has none. */
   readonly handleHostPath:
     | ((request: IncomingMessage, path: string) => Promise<Reply | undefined>)
@@ -50,12 +51,6 @@ type Exchange = { readonly request: IncomingMessage; readonly logged: LoggedRequ
 
 /** The host's own paths that read a body or the mailbox. The others show the figures at any load. */
 const queuedHostPath = /^\/(?:_local\/(?:mail|sign-in|clock)|2015-03-31)\b/u;
-
-/** Sent with 200: the pages work, and a proxy must not take a trial copy out of service. */
-const heldHealth = {
-  status: "sending-held",
-  detail: "This is a restored or copied data folder. It sends no email until go-live is run.",
-};
 
 /**
  * Creates the request listener that emulates an API Gateway HTTP API in front of the functions. It
@@ -119,7 +114,8 @@ export const createGateway = (deps: GatewayDeps) => {
     logged.route = `${routedMethod} ${match.routeKey.split(" ")[1] ?? ""}`;
     if (logged.route === "GET /healthz") {
       if (clock.now() < overloadedUntil) return overloadedHealthReply();
-      if (deps.isSendingHeld?.() === true) return jsonReply(200, heldHealth);
+      const status = deps.findTrouble?.();
+      if (status) return jsonReply(200, { status, detail: healthTroubles[status] });
     }
     return replyToRoute(exchange, match, routedMethod);
   };

@@ -22,7 +22,7 @@ export const openPublicServer = async (
   onDrop: () => void,
   requestTimeoutMs?: number,
 ): Promise<PublicServer> => {
-  let listener = createStartingListener();
+  let listener = createRefusingListener("refused");
   const server = await listenOnLoopback(
     (request, response) => {
       listener(request, response);
@@ -43,21 +43,21 @@ export const openPublicServer = async (
   };
 };
 
-/** Keeps the form of a user who posts during a restart. */
-const createStartingListener = (): RequestListener => {
+/** Refuses every request, during a restart or on a full disk, and keeps a posted form. */
+export const createRefusingListener = (outcome: "refused" | "disk full"): RequestListener => {
   const buffers = createBufferBudget();
   const refuse = async (...[request, response]: Parameters<RequestListener>) => {
     const { socket } = request;
     using reservation = buffers.reserveBody();
     const body = await readReservedBody(request, maxBodyBytes, reservation);
     const canKeep = typeof body !== "string" && buffers.hasRoomForResponse();
-    sendReply(request, response, busyReply(request, canKeep ? body : undefined));
+    sendReply(request, response, busyReply(request, canKeep ? body : undefined, outcome));
     buffers.trackUnsent(response, socket);
   };
   return (request, response) => {
     refuse(request, response).catch((error: unknown) => {
       const hasClientLeft = !request.complete && request.destroyed;
-      if (!hasClientLeft) console.error("the starting host could not send a response", error);
+      if (!hasClientLeft) console.error("the host could not send its refusal", error);
       response.destroy();
     });
   };

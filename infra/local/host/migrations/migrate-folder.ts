@@ -64,3 +64,13 @@ export const migrateTable = async (
   });
   return MigrateDataOutput.parse(output);
 };
+
+export function printMigration(
+  folder: string,
+  { from, to, warnings }: Awaited<ReturnType<typeof migrateTable>>,
+): void {
+  if (from < to) console.error(`suy-ton: migrated ${folder} from data format ${from} to ${to}`);
+  if (!warnings) return;
+  const heading = `suy-ton: the migration gave ${warnings.count} warnings; see logs/functions.jsonl`;
+  console.error([heading, ...warnings.first].join("\n  "));
+}

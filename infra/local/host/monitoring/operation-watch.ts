@@ -26,6 +26,8 @@ type WatchOptions = {
   readonly invoke: Invoke;
   /** If not, a copy of the folder is no copy of the data. */
   readonly hasOwnDatabase: boolean;
+  /** Whether the host refuses every form, and so every ballot. */
+  readonly refusesForms: () => boolean;
   readonly onFatalError: (error: unknown) => void;
 };
 
@@ -69,7 +71,7 @@ export const startOperationWatch = async (options: WatchOptions): Promise<Operat
       ? WatchOperationOutput.parse(JSON.parse(invocation.payload))
       : undefined;
     if (output) isSendingHeld = output.sending === "held";
-    if (output?.isVotingPossible === true) {
+    if (output?.isVotingPossible === true && !options.refusesForms()) {
       downSince = undefined;
     } else {
       downSince ??= startedAt;

@@ -7,12 +7,15 @@ import { StartFailure } from "../../errors.ts";
 import type { VirtualClock } from "../clock.ts";
 import { openSealFolder } from "../data-folder/seal-folder.ts";
 import { assertFolderFitsServer, isServerFolder } from "../data-folder/server-folder.ts";
+import type { HealthTrouble } from "../gateway/health-troubles.ts";
 import { openPublicServer } from "../gateway/public-server.ts";
 import { invokeOrThrow } from "../functions/call-task.ts";
 import type { Invoke } from "../functions/invocation.ts";
+import type { Figure } from "../monitoring/figures.ts";
 import type { HostMonitor } from "../monitoring/host-monitor.ts";
 import type { Endpoints } from "../settings.ts";
 import { createAlarmReporter } from "./alarm-mails.ts";
+import { createDiskWatch, type DiskWatch, withDiskGuard } from "./disk-watch.ts";
 import { withFileProxy } from "./file-proxy.ts";
 import { openOperatorPort } from "./operator-port.ts";
 import { readServerSettings } from "./server-settings.ts";
@@ -36,6 +39,12 @@ export type ServerMode = Disposable & {
   readonly mailFrom: string;
   /** How long the public port waits for a whole request. */
   readonly requestTimeoutMs: number;
+  readonly disk: DiskWatch;
+  /** The most urgent trouble, for `/healthz`. */
+  readonly findTrouble: (
+    figures: readonly Figure[],
+    isSendingHeld: boolean,
+  ) => HealthTrouble | undefined;
   readonly mailRelay: (options: RelayOptions) => (port: number) => Promise<Emulator>;
   /** Starts the operator's port and the alarms, and returns the listener for the public port. */
   readonly attach: (host: HostParts, cleanup: AsyncDisposableStack) => Promise<RequestListener>;
@@ -61,34 +70,49 @@ export async function prepareServerMode(
 
   const { publicUrl, mailFrom } = settings;
   const reportAlarms = createAlarmReporter(smtp, settings);
+  const disk = createDiskWatch(dataDir);
   return {
     publicUrl,
     mailFrom,
     // Uploads pass through that port, and take minutes on a slow phone.
     requestTimeoutMs: 600_000,
+    disk,
+    findTrouble: (figures, isSendingHeld) => {
+      if (disk.state() === "full") return "disk-full";
+      if (isSendingHeld) return "sending-held";
+      const isMailOverdue = figures.some(
+        ({ name, state }) => name === "OldestUnsentMailAge" && state === "ALARM",
+      );
+      if (smtp.isFailing() || isMailOverdue) return "mail-failing";
+      return disk.state() === "low" ? "disk-low" : undefined;
+    },
     mailRelay: (options) => (relayPort) => startSmtpRelay(smtp, options, relayPort),
     attach: async ({ access, clock, ...host }, cleanup) => {
       const operatorPort = await openOperatorPort(access, invokeOrThrow(host.invoke));
       cleanup.defer(operatorPort.close);
       host.folder.announce(operatorPort.url);
       const checkAlarms = async () => {
-        await reportAlarms(host.monitor.figures(), host.watch?.isHeld() === true);
+        const figures = [...host.monitor.figures(), ...disk.figures()];
+        await reportAlarms(figures, host.watch?.isHeld() === true);
         clock.at(clock.now() + alarmCheckMs, checkAlarms);
       };
       clock.at(clock.now() + alarmCheckMs, checkAlarms);
-      return withFileProxy({ storeUrl: host.endpoints.s3, publicUrl }, host.gateway);
+      return withDiskGuard(
+        disk,
+        withFileProxy({ storeUrl: host.endpoints.s3, publicUrl }, host.gateway),
+      );
     },
     [Symbol.dispose]: smtp.close,
   };
 }
 
-/** A mail outage must not keep an established server down: its votes and deadlines go on. */
+/** Trouble with mail must not keep an established server down: its votes and deadlines go on. */
 async function checkMailServer(smtp: SmtpClient, dataDir: string): Promise<void> {
   const failure = await smtp.checkLogin();
   if (!failure) return;
   const problem = `the mail server in SMTP_URL ${failure.reason}`;
-  if (failure.kind === "unreachable" && isServerFolder(dataDir)) {
-    console.error(`suy-ton: ${problem}; emails stay queued until it is`);
+  if (isServerFolder(dataDir)) {
+    console.error(`suy-ton: ${problem}; emails stay queued, and nobody gets a sign-in code`);
     return;
   }
   smtp.close();

@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import * as z from "zod";
 import { StartFailure } from "../../errors.ts";
 import { readSealSettings } from "../data-folder/seal-folder.ts";
@@ -16,6 +17,8 @@ export type SmtpSettings = {
   /** `smtps:` starts with TLS; `smtp:` upgrades with STARTTLS. */
   readonly hasImplicitTls: boolean;
   readonly isLoopback: boolean;
+  /** The name in `EHLO`. Many mail servers refuse an address, or a name without a dot. */
+  readonly clientName: string;
   readonly auth: { readonly user: string; readonly pass: string } | undefined;
 };
 
@@ -57,7 +60,16 @@ export function readServerSettings(env: Variables): ServerSettings {
   readOperatorSettings(env);
   readSealSettings(env);
   readAddress(env, "ADMIN_EMAIL");
-  return { publicUrl: url.origin, mailFrom, alarmEmail: readAddress(env, "ALARM_EMAIL"), smtp };
+  const hasPublicName = url.hostname.includes(".") && isIP(url.hostname) === 0;
+  const clientName = hasPublicName
+    ? url.hostname
+    : mailFrom.slice(mailFrom.lastIndexOf("@") + 1, -1);
+  return {
+    publicUrl: url.origin,
+    mailFrom,
+    alarmEmail: readAddress(env, "ALARM_EMAIL"),
+    smtp: { ...smtp, clientName },
+  };
 }
 
 const isLoopback = ({ hostname }: URL): boolean =>
@@ -77,7 +89,7 @@ function readPublicUrl(text: string): URL {
   throw new StartFailure("PUBLIC_URL must begin with https://, unless it is a loopback address");
 }
 
-function readSmtpUrl(text: string): SmtpSettings {
+function readSmtpUrl(text: string): Omit<SmtpSettings, "clientName"> {
   const malformed = new StartFailure(
     "SMTP_URL is malformed: it must read smtp://USER:PASSWORD@HOST:PORT or smtps://…, with special characters percent-encoded",
   );

@@ -13,15 +13,17 @@ type SmtpFailure = {
   readonly reason: string;
 };
 
-/** Both calls resolve to undefined on success, and never reject. */
+/** `checkLogin` and `send` resolve to undefined on success, and never reject. */
 export type SmtpClient = {
   readonly checkLogin: () => Promise<SmtpFailure | undefined>;
   readonly send: (mail: SendMailOptions) => Promise<SmtpFailure | undefined>;
+  /** Whether the last call failed for a reason that stops every email. */
+  readonly isFailing: () => boolean;
   readonly close: () => void;
 };
 
 export function createSmtpClient(settings: SmtpSettings): SmtpClient {
-  const { host, port, hasImplicitTls, isLoopback, auth } = settings;
+  const { host, port, hasImplicitTls, isLoopback, clientName, auth } = settings;
   const transport = createTransport({
     pool: true,
     maxConnections: 5,
@@ -29,6 +31,7 @@ export function createSmtpClient(settings: SmtpSettings): SmtpClient {
     maxRequeues: 0,
     host,
     port,
+    name: clientName,
     ...(auth && { auth }),
     secure: hasImplicitTls,
     requireTLS: !isLoopback,
@@ -41,10 +44,16 @@ export function createSmtpClient(settings: SmtpSettings): SmtpClient {
     disableFileAccess: true,
     disableUrlAccess: true,
   });
-  const toOutcome = (call: Promise<unknown>) => call.then(() => undefined, classifySmtpError);
+  let isFailing = false;
+  const toOutcome = async (call: Promise<unknown>) => {
+    const failure = await call.then(() => undefined, classifySmtpError);
+    isFailing = failure?.kind === "unreachable" || failure?.kind === "misconfigured";
+    return failure;
+  };
   return {
     checkLogin: () => toOutcome(transport.verify()),
     send: (mail) => toOutcome(transport.sendMail(mail)),
+    isFailing: () => isFailing,
     close: () => {
       transport.close();
     },

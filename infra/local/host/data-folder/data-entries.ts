@@ -1,0 +1,11 @@
+import { readdirSync } from "node:fs";
+
+/** Where a restore assembles the backup. While it exists, the data may be half replaced. */
+export const restoreStagingName = ".restoring";
+
+/** The lock, a mount point's own folder, a restore in progress, and data that a restore replaced. */
+const foreignEntry = /^(?:host\.(?:lock|lock-journal|txt)|lost\+found|\.restoring|before-[\d-]+)$/u;
+
+/** Lists the files and folders at the top of a data folder that make up its data. */
+export const listDataEntries = (folder: string): string[] =>
+  readdirSync(folder).filter((name) => !foreignEntry.test(name));
