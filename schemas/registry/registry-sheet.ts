@@ -45,6 +45,8 @@ export const RegistryImport = z.object({
   /** The length of the registry log before the sheet was compared with the registry. */
   seen: z.int(),
   counts: RegistryImportCounts,
+  /** How many of the new units have no officer. */
+  withoutOfficer: z.int().optional(),
   /** The names of some of the units that the import ends. */
   ending: z.array(z.string()),
   /** Some of the new names that differ from another unit's only in accents, with that name. */

@@ -44,6 +44,9 @@ export const Organisation = Validity.extend({
   formerly: FormerFacts.optional(),
   /** As on its registration certificate. */
   registrationNumber: z.string().optional(),
+  /** Whom the alliance calls, also while the unit has no officer. Only its managers see these two. */
+  representative: z.string().optional(),
+  phone: z.string().optional(),
   /** Set only if it was added through a join request. */
   joining: JoinRecord.optional(),
   predecessors: z.array(Slug).default([]),

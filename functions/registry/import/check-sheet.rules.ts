@@ -1,9 +1,5 @@
-import { Person, type Organisation, type PersonRole } from "../../../schemas/registry/registry.ts";
-import type {
-  RegistryImportCounts,
-  UnitWithOfficers,
-} from "../../../schemas/registry/registry-sheet.ts";
-import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
+import type { RegistryImportCounts } from "../../../schemas/registry/registry-sheet.ts";
 import { isEditableOrganisation, withNewName } from "../organisations/organisation.rules.ts";
 import {
   isRegistrationNumber,
@@ -11,18 +7,16 @@ import {
   rankDuplicateUnits,
 } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import {
-  splitCellList,
   parseMonthFirst,
   parseSheetDate,
-  type SheetColumn,
-  type SheetProblem,
+  type ReportError,
   type SheetRow,
   type InvalidSheetCell,
 } from "./read-sheet.rules.ts";
 import { type RegistrySnapshot, buildLookups, nameKey, numberKey } from "./sheet-lookups.rules.ts";
 import { isPrintable } from "../../../schemas/values/printable.ts";
-
-type NewOfficer = { readonly person: Person; readonly role: PersonRole };
+import { hasOnlyName, readKindFromName, readUnitPhone } from "./office-list.rules.ts";
+import { type NewOfficer, validateOfficers } from "./sheet-officers.rules.ts";
 
 export type RowChange = {
   readonly row: SheetRow;
@@ -84,7 +78,6 @@ type ValidationContext = ReturnType<typeof buildLookups> & {
   readonly known: RegistrySnapshot;
   readonly newPeople: Map<string, Person>;
 };
-type ReportError = (column: SheetColumn, problem: SheetProblem) => void;
 
 const validateRow = (row: SheetRow, context: ValidationContext, report: ReportError): RowChange => {
   const { byId, idsSeen, known } = context;
@@ -94,18 +87,23 @@ const validateRow = (row: SheetRow, context: ValidationContext, report: ReportEr
   else if (idsSeen.has(row.id)) report("id", "id-twice");
   if (row.id !== "") idsSeen.add(row.id);
 
-  const kind = context.parseKind(row.kind);
-  const province = context.parseProvince(row.province);
+  const usualKind = context.hasFullRows && hasOnlyName(row) ? undefined : "cooperative";
+  const kind =
+    row.kind === "" ? (readKindFromName(row.name) ?? usualKind) : context.parseKind(row.kind);
+  const province = row.province === "" ? known.homeProvince : context.parseProvince(row.province);
   if (before && row.kind !== "" && kind !== before.kind) report("kind", "kind-fixed");
   if (before && row.province !== "" && province !== before.province)
     report("province", "province-fixed");
-  if (row.id === "" && !kind) report("kind", "kind");
+  if (row.id === "" && !kind && row.kind !== "") report("kind", "kind");
+  else if (row.id === "" && !kind && row.name !== "") report("name", "name-only");
   if (row.id === "" && !province) report("province", "province");
   const name = row.name === "" ? (before?.name ?? "") : row.name;
   if (name.length < 3 || name.length > 200) report("name", "name");
   if (row.number !== "" && !isRegistrationNumber(row.number)) report("number", "number");
   if (row.place.length > 200) report("place", "place");
-  for (const column of ["name", "place", "officers"] as const)
+  if (row.representative.length > 120) report("representative", "representative");
+  if (row.phone.length > 60) report("phone", "phone");
+  for (const column of ["name", "representative", "place", "officers"] as const)
     if (!isPrintable(row[column])) report(column, "unprintable");
   const until = row.until === "" ? before?.until : parseSheetDate(row.until);
   if (row.until !== "" && until === undefined) report("until", "until");
@@ -130,15 +128,20 @@ const validateRow = (row: SheetRow, context: ValidationContext, report: ReportEr
     ...(existing ?? { from: today, predecessors: [], sample: false }),
     id: existing?.id ?? known.nextUnitId(),
     ...facts,
-    ...(existing && withNewName(existing, name)),
+    ...(existing && { kind: existing.kind, ...withNewName(existing, name) }),
     ...(number !== undefined && { registrationNumber: number }),
     ...(place !== undefined && { place }),
+    ...(row.representative !== "" && { representative: row.representative }),
+    ...(row.phone !== "" && { phone: readUnitPhone(row.phone) }),
     ...(until !== undefined && { until }),
   };
   const unit = existing && byId.get(existing.id);
   const { people, officers } = validateOfficers(row, { organisation, unit, context, report });
   const effect = !existing ? "added" : classifyChange(existing, organisation, officers.length > 0);
-  if (duplicate && !before && effect !== "unchanged") report(duplicate.by, `${duplicate.by}-taken`);
+  const mayCorrect =
+    row.lacksIdColumn === true && effect === "corrected" && existing?.name === name;
+  if (duplicate && !before && effect !== "unchanged" && !mayCorrect)
+    report(duplicate.by, `${duplicate.by}-taken`);
   return {
     row,
     organisation,
@@ -158,7 +161,7 @@ const preferStoredNumber = (cell: string, unit: Organisation | undefined): strin
 
 const classifyChange = (before: Organisation, now: Organisation, hasOfficers: boolean) => {
   if (before.until !== now.until) return "ended";
-  const facts = ["name", "registrationNumber", "place"] as const;
+  const facts = ["name", "registrationNumber", "place", "representative", "phone"] as const;
   return hasOfficers || facts.some((fact) => before[fact] !== now[fact])
     ? "corrected"
     : "unchanged";
@@ -208,50 +211,4 @@ const checkDuplicates = (
   if (!before && !isAmbiguous) return { duplicate: { by: match.by, unit: match.unit } };
   report(match.by, `${match.by}-taken`);
   return {};
-};
-
-const maxOfficers = 10;
-
-type OfficerCheckOptions = {
-  readonly organisation: Organisation;
-  readonly unit: UnitWithOfficers | undefined;
-  readonly context: ValidationContext;
-  readonly report: ReportError;
-};
-
-/** Validates a row's officers and returns the new ones. A spreadsheet never removes an officer. */
-const validateOfficers = (
-  row: SheetRow,
-  { organisation, unit, context, report }: OfficerCheckOptions,
-) => {
-  const { known, newPeople } = context;
-  const names = splitCellList(row.officers);
-  const emails = splitCellList(row.emails).map((email) => email.toLowerCase());
-  const people: Person[] = [];
-  const officers: NewOfficer[] = [];
-  const hasInvalidNames =
-    names.length !== emails.length || names.some(({ length }) => length > 120);
-  if (hasInvalidNames || names.length > maxOfficers) report("officers", "officers");
-  else
-    for (const [index, name] of names.entries()) {
-      const { data: email } = Person.shape.email.safeParse(emails[index]);
-      if (email === undefined) {
-        report("emails", "email");
-        continue;
-      }
-      const existingPerson = known.people.get(email);
-      const person = existingPerson ??
-        newPeople.get(email) ?? { id: known.personId(), name, email };
-      if (person.name !== name && normaliseForSearch(person.name) !== normaliseForSearch(name))
-        report("emails", existingPerson ? "email-other" : "email-twice");
-      if (!existingPerson && !newPeople.has(email)) people.push(person);
-      newPeople.set(email, person);
-      const isOfficer = unit?.officers.some(({ id }) => id === person.id) === true;
-      if (isOfficer || officers.some((officer) => officer.person.id === person.id)) continue;
-      if (known.officeHolderIds.has(person.id)) report("emails", "email-judges");
-      const seat = { role: "officer" as const, organisationId: organisation.id };
-      const role = { ...seat, personId: person.id, from: known.today, givenBy: [known.by] };
-      officers.push({ person, role });
-    }
-  return { people, officers };
 };

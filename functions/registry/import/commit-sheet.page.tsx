@@ -31,7 +31,7 @@ export const CommitSheetPage = ({ sheet, form: posted, stale = false }: Props) =
   const { language } = pageContext;
   const form = posted ?? commitSheetForm(language).blank();
   const messages = sheetMessages[language];
-  const { counts, ending, tells, blocs = [] } = sheet;
+  const { counts, ending, tells, withoutOfficer = 0, blocs = [] } = sheet;
   const [firstBloc] = blocs;
   const isDone = sheet.state === "counted";
   const hasNoChanges = counts.added + counts.corrected + counts.ended + blocs.length === 0;
@@ -65,6 +65,11 @@ export const CommitSheetPage = ({ sheet, form: posted, stale = false }: Props) =
             : []),
         ]}
       />
+      {withoutOfficer > 0 && (
+        <Notice kind="warning" title={messages.withoutOfficer(withoutOfficer)}>
+          <p>{messages.withoutOfficerNext}</p>
+        </Notice>
+      )}
       {firstBloc && (
         <>
           <h2>{messages.blocs(firstBloc.year)}</h2>

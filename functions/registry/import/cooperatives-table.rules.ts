@@ -1,28 +1,53 @@
 import type { TableSpec } from "../../platform/pure/tables/rows-by-header.ts";
 import { type SheetColumn, sheetColumns } from "./read-sheet.rules.ts";
-import { cooperativeSheetText } from "./sheet.messages.ts";
+import { cooperativeSheetText } from "./workbook.messages.ts";
 
 const { heads, guide, choices } = cooperativeSheetText;
 
 /** The cooperatives spreadsheet, with the headings that offices use instead of the template's. */
 export const cooperativesTable: TableSpec<SheetColumn> = {
   columns: sheetColumns,
-  needed: ["id", "kind", "name", "province"],
+  needed: ["name"],
   key: "name",
   details: ["kind", "province"],
+  otherDetails: ["number", "place", "representative", "phone"],
   maxRows: 60_000,
   helpSheets: [guide, choices],
   headings: {
     id: { title: heads.id },
     kind: { title: heads.kind, aliases: ["Loại hình", "Loại đơn vị"] },
-    name: { title: heads.name, aliases: ["Tên hợp tác xã", "Tên HTX"] },
+    name: {
+      title: heads.name,
+      aliases: [
+        "Tên hợp tác xã",
+        "Tên HTX",
+        "Tên HTX, LHHTX",
+        "Tên hợp tác xã, liên hiệp hợp tác xã",
+      ],
+    },
     number: { title: heads.number, aliases: ["Mã số thuế", "MST", "Mã số HTX", "Số đăng ký"] },
     province: { title: heads.province, aliases: ["Tỉnh", "Tỉnh/TP"] },
     place: { title: heads.place, aliases: ["Địa chỉ trụ sở", "Trụ sở"], separator: ", " },
     until: { title: heads.until },
     officers: { title: heads.officers },
-    emails: { title: heads.emails, aliases: ["Thư điện tử", "Email", "Email của cán bộ"] },
+    emails: {
+      title: heads.emails,
+      aliases: ["Thư điện tử", "Email", "Email của cán bộ", "Địa chỉ email"],
+    },
     bloc: { title: heads.bloc, aliases: ["Khối thi đua", "Tên khối", "Thuộc khối"] },
     role: { title: heads.role, aliases: ["Vai trò trong khối"] },
+    representative: {
+      title: heads.representative,
+      aliases: [
+        "Người đại diện theo pháp luật",
+        "Người đại diện pháp luật",
+        "Họ tên người đại diện",
+        "Đại diện",
+      ],
+    },
+    phone: {
+      title: heads.phone,
+      aliases: ["Số điện thoại", "SĐT", "ĐT", "Số ĐT", "Điện thoại liên hệ"],
+    },
   },
 };

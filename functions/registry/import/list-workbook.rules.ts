@@ -9,7 +9,7 @@ import {
 } from "../organisations/organisation.rules.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { type SheetColumn, sheetColumns } from "./read-sheet.rules.ts";
-import { cooperativeSheetText } from "./sheet.messages.ts";
+import { cooperativeSheetText } from "./workbook.messages.ts";
 
 const { kinds } = registryMessages.vi;
 
@@ -46,6 +46,8 @@ export const buildCooperativesWorkbook = (
           .map((unit) => [
             ...toRow(unit),
             ...toBlocCells(unit.organisation.id, blocOf.get(unit.organisation.id)),
+            unit.organisation.representative ?? null,
+            unit.organisation.phone ?? null,
           ]),
         choices: [
           dropDown("kind", "A", kindNames.length),

@@ -16,6 +16,8 @@ export const sheetColumns = [
   "emails",
   "bloc",
   "role",
+  "representative",
+  "phone",
 ] as const;
 export type SheetColumn = (typeof sheetColumns)[number];
 
@@ -26,6 +28,7 @@ export type SheetProblem =
   | "kind"
   | "kind-fixed"
   | "name"
+  | "name-only"
   | "name-taken"
   | "name-twice"
   | "number"
@@ -34,6 +37,8 @@ export type SheetProblem =
   | "province"
   | "province-fixed"
   | "place"
+  | "representative"
+  | "phone"
   | "until"
   | "until-early"
   | "unprintable"
@@ -55,6 +60,8 @@ export type SheetProblem =
   | "role-outside"
   | "role-twice";
 
+export type ReportError = (column: SheetColumn, problem: SheetProblem) => void;
+
 /** An invalid cell of the cooperatives spreadsheet: its address, its content and the problem. */
 export type InvalidSheetCell = {
   readonly cell: string;
@@ -65,6 +72,8 @@ export type InvalidSheetCell = {
 /** Raw text of one row of the cooperatives spreadsheet. `at` returns a column's cell address. */
 export type SheetRow = Readonly<Record<SheetColumn, string>> & {
   readonly at: (column: SheetColumn) => string;
+  /** An office's own list has no ids, so it can name a listed unit only by its number and name. */
+  readonly lacksIdColumn?: boolean;
 };
 
 /** Reads the records of the cooperatives spreadsheet as single lines of text. */
@@ -79,18 +88,27 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
       id: read("id"),
       kind: read("kind"),
       name: read("name"),
-      // Exports keep a leading zero with an apostrophe, or write a whole number as "123.0".
-      number: read("number").replaceAll(/^'|(?<=^\d+)[.,]00?$/gu, ""),
+      number: dropNone(read("number")).replaceAll(numberResidue, ""),
       province: read("province"),
       place: read("place"),
       until: readStoredDay(cell("until")) ?? read("until"),
       officers: readList("officers"),
-      emails: readList("emails"),
+      emails: dropNone(readList("emails")),
       bloc: readList("bloc").replace(/(?<=^\d+)[.,]00?$/u, ""),
       role: read("role"),
+      representative: dropNone(read("representative")),
+      phone: dropNone(read("phone")).replaceAll(numberResidue, ""),
       at,
+      lacksIdColumn: /^\d/u.test(at("id")),
     };
   });
+
+/** Exports keep a leading zero with an apostrophe, or write a whole number as "123.0". */
+const numberResidue = /^'|(?<=^\d+)[.,]00?$/gu;
+
+/** Offices write "không có" or a dash where a unit has no number, phone or email. */
+const dropNone = (text: string): string =>
+  /^(?:(?:không|khong|chưa|chua)(?: có| co)?|[-–—.…0x]|n\/a)$/iu.test(text) ? "" : text;
 
 /** About half of a list's cells are empty, and cleaning one takes a dozen regular expressions. */
 const toLine = (text: string): string => (text === "" ? "" : Line.parse(text));

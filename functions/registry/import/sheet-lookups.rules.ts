@@ -7,6 +7,7 @@ import {
   normaliseRegistrationNumber,
   normaliseUnitName,
 } from "../../../schemas/values/normalise-text.ts";
+import { hasOnlyName } from "./office-list.rules.ts";
 import type { SheetRow } from "./read-sheet.rules.ts";
 import { trackRowsAbove } from "./rows-above.rules.ts";
 
@@ -19,6 +20,8 @@ export type RegistrySnapshot = {
   /** Ids of the people who review, vote or decide. */
   readonly officeHolderIds: ReadonlySet<string>;
   readonly provinces: readonly string[];
+  /** The province of a new unit whose row names none. */
+  readonly homeProvince?: string | undefined;
   readonly kinds: Readonly<Record<Organisation["kind"], string>>;
   readonly today: string;
   /** Id of the person who assigns the roles. */
@@ -73,6 +76,7 @@ export const buildLookups = (
     ),
   ),
   idsInSheet: new Set(rows.map(({ id }) => id)),
+  hasFullRows: rows.some((row) => !hasOnlyName(row)),
   idsSeen: new Set<string>(),
   listRowsAbove: trackRowsAbove(),
   numbersSeen: new Set<string>(),

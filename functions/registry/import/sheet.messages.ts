@@ -1,7 +1,7 @@
 import type { RegistryImportCounts } from "../../../schemas/registry/registry-sheet.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import { sheetBlocMessages } from "../blocs/sheet-blocs.messages.ts";
-import type { SheetColumn, SheetProblem } from "./read-sheet.rules.ts";
+import type { SheetProblem } from "./read-sheet.rules.ts";
 
 /**
  * If an import adds more officers than this, none is emailed: the mail service sends about a dozen
@@ -9,55 +9,11 @@ import type { SheetColumn, SheetProblem } from "./read-sheet.rules.ts";
  */
 export const maxOfficersNotified = 300;
 
-/**
- * Text of the cooperatives spreadsheet. Like documents and emails, it is in Vietnamese whatever the
- * page language.
- */
-export const cooperativeSheetText = {
-  list: "Danh sách",
-  guide: "Hướng dẫn",
-  choices: "Danh mục",
-  fileName: (province: string | undefined, day: string) =>
-    `danh-sach-hop-tac-xa${province === undefined ? "" : ` ${province}`} ${day}.xlsx`,
-  emptyName: "mau-danh-sach-hop-tac-xa.xlsx",
-  heads: {
-    id: "Mã",
-    kind: "Loại",
-    name: "Tên đơn vị",
-    number: "Mã số đăng ký",
-    province: "Tỉnh, thành phố",
-    place: "Địa chỉ",
-    until: "Ngày hoạt động cuối cùng",
-    officers: "Cán bộ lập hồ sơ",
-    emails: "Thư điện tử của cán bộ",
-    bloc: "Khối",
-    role: "Vai trò",
-  } satisfies Readonly<Record<SheetColumn, string>>,
-  roles: { leader: "Khối trưởng", deputy: "Khối phó", member: "Thành viên" },
-  notes: [
-    "Ghi vào trang “Danh sách”. Mỗi hàng là một đơn vị. Hệ thống không lấy dữ liệu ở trang này và trang “Danh mục”.",
-    "Mã: giữ nguyên với đơn vị đã có; để trống với đơn vị mới.",
-    "Ô trống ở đơn vị đã có nghĩa là giữ nguyên điều đang ghi. Xóa một hàng không xóa đơn vị.",
-    "Ngày hoạt động cuối cùng: chỉ ghi khi đơn vị giải thể hoặc sáp nhập, dạng ngày/tháng/năm.",
-    "Nhiều cán bộ: cách nhau bằng dấu chấm phẩy, tên và địa chỉ theo cùng thứ tự. Bớt tên không làm ai thôi vai trò.",
-    "Khối, Vai trò: không bắt buộc. Vai trò là Khối trưởng, Khối phó hoặc Thành viên. Khối không có Khối trưởng thì do Liên minh HTX tỉnh làm khối trưởng.",
-    "Ví dụ:",
-  ],
-  example: {
-    name: "Hợp tác xã Nông nghiệp Nam Yang",
-    number: "5900 123 456",
-    place: "thôn 2, xã Tân Lập",
-    officers: "Nguyễn Thị Lan; Y Hoa",
-    emails: "lan@namyang.example; hoa@namyang.example",
-    bloc: "Khối thi đua số 1",
-  },
-};
-
 /** Messages for the pages that export and import the list of cooperatives as a spreadsheet. */
 export const sheetMessages = defineMessages({
   vi: {
     title: "Danh sách bằng bảng tính",
-    lead: "Tải danh sách về, sửa trong Excel, rồi gửi lại. Trước khi ghi, ông/bà xem từng thay đổi.",
+    lead: "Gửi danh sách sẵn có của cơ quan, chỉ cần có cột “Tên HTX”; hoặc tải danh sách về, sửa trong Excel, rồi gửi lại. Trước khi ghi, ông/bà xem từng thay đổi.",
     similarTitle: "Có tên chỉ khác nhau ở dấu",
     similar: (name: string, other: string) => `“${name}” và “${other}”`,
     similarNext: "Mỗi tên được ghi là một đơn vị riêng. Nếu là gõ nhầm, hãy sửa tệp rồi gửi lại.",
@@ -83,6 +39,10 @@ export const sheetMessages = defineMessages({
       kind: "Ghi một trong ba loại: Hợp tác xã, Liên hiệp hợp tác xã, Quỹ tín dụng nhân dân",
       "kind-fixed": "Không đổi được loại của đơn vị đã có; để trống, hoặc thêm đơn vị mới",
       name: "Ghi tên đơn vị, từ 3 đến 200 ký tự",
+      "name-only":
+        "Hàng này chỉ có một tên. Nếu là đơn vị, ghi thêm địa chỉ hoặc chữ HTX; nếu là tiêu đề, xóa hàng",
+      representative: "Họ tên dài quá 120 ký tự",
+      phone: "Số điện thoại dài quá 60 ký tự",
       "name-taken":
         "Đã có đơn vị tên này trong tỉnh; ghi mã của đơn vị đó ở cột Mã. Nếu là hai đơn vị, ghi mã số đăng ký của cả hai, hoặc dùng trang “Thêm đơn vị”",
       "name-twice":
@@ -120,6 +80,9 @@ export const sheetMessages = defineMessages({
       unchanged: "Đơn vị không đổi",
       officers: "Cán bộ lập hồ sơ mới",
     } satisfies Readonly<Record<keyof RegistryImportCounts, string>>,
+    withoutOfficer: (count: number) => `${count} đơn vị mới chưa có cán bộ lập hồ sơ`,
+    withoutOfficerNext:
+      "Đơn vị không có thư điện tử vẫn được ghi, cùng người đại diện và điện thoại, nhưng chưa đăng nhập, nộp hồ sơ hay bỏ phiếu qua thư được. Khi có địa chỉ, ghi vào cột Email rồi gửi lại danh sách, hoặc thêm cán bộ ở trang của đơn vị.",
     ending: "Ngừng hoạt động",
     more: (count: number) => `và ${count} đơn vị khác`,
     unchanged: "Bảng giống hệt danh bạ, nên không có gì để ghi.",
@@ -142,7 +105,7 @@ export const sheetMessages = defineMessages({
   },
   en: {
     title: "The list as a spreadsheet",
-    lead: "Download the list, edit it in Excel, and upload it. You can review every change before it is saved.",
+    lead: "Upload your office’s own list, which needs only the column “Tên HTX”. Or download the list, edit it in Excel and upload it. You can review every change before it is saved.",
     similarTitle: "Some names differ only in accents",
     similar: (name: string, other: string) => `“${name}” and “${other}”`,
     similarNext:
@@ -169,6 +132,10 @@ export const sheetMessages = defineMessages({
       kind: "Write one of: Hợp tác xã, Liên hiệp hợp tác xã, Quỹ tín dụng nhân dân",
       "kind-fixed": "An existing unit’s kind cannot change; leave it empty, or add a new unit",
       name: "Enter a name of 3 to 200 characters",
+      "name-only":
+        "This row has only a name. For a unit, add its address or the word HTX; for a heading, delete the row",
+      representative: "The name is longer than 120 characters",
+      phone: "The phone number is longer than 60 characters",
       "name-taken":
         "A unit with this name already exists in the province; enter its code in the column Mã. If they are two units, give both their registration numbers, or use the page “Add a unit”",
       "name-twice":
@@ -209,6 +176,9 @@ export const sheetMessages = defineMessages({
       unchanged: "Unchanged units",
       officers: "New officers",
     },
+    withoutOfficer: (count) => `New units without an officer: ${count}`,
+    withoutOfficerNext:
+      "A unit without an email address is added with its representative and phone, but cannot yet sign in, submit a dossier or vote by email. Once you have an address, put it in the column Email and upload the list again, or add an officer on the unit’s page.",
     ending: "Ending",
     more: (count) => `and ${count} more`,
     unchanged: "The sheet matches the registry, so there is nothing to save.",

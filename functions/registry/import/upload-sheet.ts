@@ -27,8 +27,10 @@ import {
   type SheetRow,
   type InvalidSheetCell,
 } from "./read-sheet.rules.ts";
+import { findHomeProvince } from "./office-list.rules.ts";
 import { UploadSheetPage } from "./upload-sheet.page.tsx";
-import { maxOfficersNotified, cooperativeSheetText } from "./sheet.messages.ts";
+import { maxOfficersNotified } from "./sheet.messages.ts";
+import { cooperativeSheetText } from "./workbook.messages.ts";
 
 const dependencies = [
   providers.clock,
@@ -148,6 +150,7 @@ const validateAndStage = async (
     units,
     people,
     provinces,
+    homeProvince: findHomeProvince(viewer, provinces, units),
     today,
     kinds: registryMessages.vi.kinds,
     by: viewer.person.id,
@@ -176,6 +179,9 @@ const validateAndStage = async (
       at,
       seen,
       counts,
+      withoutOfficer: changes.filter(
+        ({ effect, officers }) => effect === "added" && officers.length === 0,
+      ).length,
       ...(notes.length > 0 && { notes }),
       ...(similar.length > 0 && { similar: similar.slice(0, 20) }),
       ...(blocs.length > 0 && { blocs: await summariseBlocs(deps, blocs, changes) }),

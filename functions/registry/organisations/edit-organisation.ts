@@ -82,6 +82,8 @@ export function editOrganisation(
       name: existing.name,
       registrationNumber: existing.registrationNumber,
       place: existing.place,
+      representative: existing.representative,
+      phone: existing.phone,
       until: existing.until,
       heir: previousSuccessor?.name,
     };
@@ -102,7 +104,12 @@ export function editOrganisation(
         const { errors } = organisationMessages[pageContext.language];
         const today = toLocalDate(deps.clock.now());
         const { reason = "", heir: successorQuery = "" } = values;
-        const details = toOrganisationDetails(values, existing);
+        // Clients of earlier releases send neither field.
+        const unsentContact = !request.form.has("phone") && {
+          representative: existing?.representative,
+          phone: existing?.phone,
+        };
+        const details = toOrganisationDetails({ ...values, ...unsentContact }, existing);
         const { organisation, isAlreadyAdded } = existing
           ? { organisation: applyCorrection(existing, details), isAlreadyAdded: false }
           : await buildOrganisation(deps, details, today);

@@ -85,6 +85,12 @@ export const organisationForm = (
       place: field.optional(
         field.line({ label: messages.place, hint: messages.placeHint, maxChars: 200 }),
       ),
+      representative: field.optional(
+        field.line({ label: messages.representative, maxChars: 120, autocomplete: "off" }),
+      ),
+      phone: field.optional(
+        field.note({ label: messages.phone, maxChars: 60, autocomplete: "off" }),
+      ),
       distinct: field.checkbox({ label: messages.distinct, hint: messages.distinctHint }),
       until: field.when(
         !isNew,
@@ -117,15 +123,29 @@ export const toOrganisationDetails = (
     province = "",
     name,
     place,
+    representative,
+    phone,
     until,
     registrationNumber,
   }: ValuesOf<typeof organisationForm>,
   existing: Organisation | undefined,
-): Pick<Organisation, "kind" | "name" | "place" | "province" | "registrationNumber" | "until"> => ({
+): Pick<
+  Organisation,
+  | "kind"
+  | "name"
+  | "phone"
+  | "place"
+  | "province"
+  | "registrationNumber"
+  | "representative"
+  | "until"
+> => ({
   kind: existing?.kind ?? kind,
   name,
   province: existing?.province ?? province,
   ...(place !== undefined && { place }),
+  ...(representative !== undefined && { representative }),
+  ...(phone !== undefined && { phone }),
   ...(until !== undefined && { until }),
   ...(registrationNumber !== undefined && { registrationNumber }),
 });

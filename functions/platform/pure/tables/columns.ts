@@ -7,7 +7,11 @@ import type { ResolvedRow } from "./merged-rows.ts";
 
 /** A table's kind, header and hidden columns. */
 export type Layout<Column extends string> = {
-  readonly spec: HeaderSpec<Column> & { readonly key: Column; readonly details: readonly Column[] };
+  readonly spec: HeaderSpec<Column> & {
+    readonly key: Column;
+    readonly details: readonly Column[];
+    readonly otherDetails?: readonly Column[];
+  };
   readonly header: Header<Column>;
   readonly isHidden: (index: number) => boolean;
 };

@@ -93,8 +93,11 @@ export const findHeader = <Column extends string>(
       rows: rows.slice(index, index + lines.length),
       ...assignColumns(table, lines, { spec, match }),
     };
-    if (!best || header.missing.length < best.missing.length) best = header;
-    if (best.missing.length === 0) break;
+    const fewerMissing = (best?.missing.length ?? Infinity) - header.missing.length;
+    // A letterhead can have a single known heading, such as "Tên đơn vị:".
+    const beatsLetterhead = best?.indexes.size === 1 && header.indexes.size > 1;
+    if (!best || fewerMissing > 0 || (fewerMissing === 0 && beatsLetterhead)) best = header;
+    if (best.missing.length === 0 && best.indexes.size > 1) break;
   }
   return best;
 };

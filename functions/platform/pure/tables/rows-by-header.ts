@@ -22,6 +22,8 @@ export type TableSpec<Column extends string> = HeaderSpec<Column> & {
   readonly key: Column;
   /** Columns that a record fills, and a group heading or a total does not. */
   readonly details: readonly Column[];
+  /** Any two of these mark a record as well, in a list that leaves `details` out. */
+  readonly otherDetails?: readonly Column[];
   readonly maxRows: number;
   /** Sheets of the template that hold instructions and examples. */
   readonly helpSheets: readonly string[];
@@ -128,7 +130,8 @@ const describeRow = <Column extends string>(
 ): RowShape => {
   const hasValue = (column: Column): boolean =>
     header.indexes.get(column)?.some((index) => isFilled(cells[index])) ?? false;
-  const details = spec.details.filter(hasValue).length;
+  const hasOtherDetails = (spec.otherDetails ?? []).filter(hasValue).length > 1;
+  const details = (hasOtherDetails ? spec.details : spec.details.filter(hasValue)).length;
   const values = [...header.indexes.values()].flat().filter((index) => isFilled(cells[index]));
   const repeats = (line: Header<Column>["rows"][number]): boolean =>
     values.length > 1 && values.every((index) => cells[index] === line.cells[index]);

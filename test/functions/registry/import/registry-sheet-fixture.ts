@@ -4,7 +4,7 @@ import {
   sheetColumns,
   type SheetColumn,
 } from "../../../../functions/registry/import/read-sheet.rules.ts";
-import { cooperativeSheetText } from "../../../../functions/registry/import/sheet.messages.ts";
+import { cooperativeSheetText } from "../../../../functions/registry/import/workbook.messages.ts";
 import { uploadSheet } from "../../../../functions/registry/import/upload-sheet.ts";
 import { commitSheet } from "../../../../functions/registry/import/commit-sheet.ts";
 import type { Deps } from "../../../../functions/ports/deps.ts";

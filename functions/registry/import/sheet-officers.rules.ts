@@ -1,0 +1,64 @@
+import { Person, type Organisation, type PersonRole } from "../../../schemas/registry/registry.ts";
+import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
+import { findOfficerPhone } from "./office-list.rules.ts";
+import { type ReportError, type SheetRow, splitCellList } from "./read-sheet.rules.ts";
+import type { RegistrySnapshot } from "./sheet-lookups.rules.ts";
+
+export type NewOfficer = { readonly person: Person; readonly role: PersonRole };
+
+const maxOfficers = 10;
+
+type OfficerCheckOptions = {
+  readonly organisation: Organisation;
+  readonly unit: UnitWithOfficers | undefined;
+  readonly context: { readonly known: RegistrySnapshot; readonly newPeople: Map<string, Person> };
+  readonly report: ReportError;
+};
+
+/** Validates a row's officers and returns the new ones. A spreadsheet never removes an officer. */
+export const validateOfficers = (
+  row: SheetRow,
+  { organisation, unit, context, report }: OfficerCheckOptions,
+) => {
+  const { known, newPeople } = context;
+  const emails = splitCellList(row.emails).map((email) => email.toLowerCase());
+  // An address without an officer's name is the representative's.
+  const isRepresentative = row.officers === "" && emails.length > 0;
+  const names = isRepresentative
+    ? [row.representative].filter(Boolean)
+    : splitCellList(row.officers);
+  const people: Person[] = [];
+  const officers: NewOfficer[] = [];
+  const hasInvalidNames =
+    names.length !== emails.length || names.some(({ length }) => length > 120);
+  if (hasInvalidNames || names.length > maxOfficers)
+    report(isRepresentative ? "emails" : "officers", "officers");
+  else
+    for (const [index, name] of names.entries()) {
+      const { data: email } = Person.shape.email.safeParse(emails[index]);
+      if (email === undefined) {
+        report("emails", "email");
+        continue;
+      }
+      const existingPerson = known.people.get(email);
+      const person = existingPerson ??
+        newPeople.get(email) ?? {
+          id: known.personId(),
+          name,
+          email,
+          ...findOfficerPhone(row, name),
+        };
+      if (person.name !== name && normaliseForSearch(person.name) !== normaliseForSearch(name))
+        report("emails", existingPerson ? "email-other" : "email-twice");
+      if (!existingPerson && !newPeople.has(email)) people.push(person);
+      newPeople.set(email, person);
+      const isOfficer = unit?.officers.some(({ id }) => id === person.id) === true;
+      if (isOfficer || officers.some((officer) => officer.person.id === person.id)) continue;
+      if (known.officeHolderIds.has(person.id)) report("emails", "email-judges");
+      const seat = { role: "officer" as const, organisationId: organisation.id };
+      const role = { ...seat, personId: person.id, from: known.today, givenBy: [known.by] };
+      officers.push({ person, role });
+    }
+  return { people, officers };
+};
