@@ -19,12 +19,12 @@ export async function showDeadLink(
 
 /** Without a contact, the page names the desk's department. It repeats neither the link nor its token. */
 export const deadLinkReply = (
-  { language, helpLine, postedForm }: PageContext,
+  { language, helpLine, ownAlliance, postedForm }: PageContext,
   why: DeadLinkReason,
   contact?: Contact,
 ): Promise<Reply> =>
   htmlReply(
-    minimalPageContext(language, helpLine),
+    minimalPageContext(language, helpLine, ownAlliance),
     LinkProblemPage,
     { why, contact, postedForm },
     410,

@@ -1,6 +1,6 @@
 import { routes } from "../../schemas/routes/routes.ts";
 import { ButtonLink } from "../platform/components/forms/button.tsx";
-import { HelpLine } from "../platform/components/help-line.tsx";
+import { Contact, HelpLine } from "../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
 
 import { linkProblemMessages } from "./link-problem.messages.ts";
@@ -35,8 +35,13 @@ export const LinkProblemPage = ({ why, contact, postedForm }: Props) => {
       )}
       <p>{messages.unchanged}</p>
       <p>
-        {contact ? messages.contact(contact.name, contact.organisation) : messages.contactDesk}{" "}
-        <HelpLine line={helpLine} />
+        {contact ? (
+          <>
+            {messages.contact(contact.name, contact.organisation)} <HelpLine line={helpLine} />
+          </>
+        ) : (
+          <Contact national={messages.contactDesk} />
+        )}
       </p>
       <TypedTexts form={postedForm} />
     </Layout>

@@ -1,6 +1,6 @@
 import { routes } from "../../schemas/routes/routes.ts";
 import { ButtonLink } from "./components/forms/button.tsx";
-import { HelpLine } from "./components/help-line.tsx";
+import { Contact } from "./components/help-line.tsx";
 import { Layout, PageHead } from "./components/layout.tsx";
 import { problemMessages } from "./messages/problems.messages.ts";
 import { ResendForm, TypedTexts } from "./components/forms/kept-input.tsx";
@@ -30,7 +30,7 @@ type Props = {
  * stored data. A submission is shown back, and can be sent again after a failure on our side.
  */
 export const ProblemPage = ({ problem, input }: Props) => {
-  const { language, helpLine } = usePageContext();
+  const { language } = usePageContext();
   const messages = problemMessages[language];
   const { title, kept, next } = messages.problems[problem];
   return (
@@ -42,7 +42,7 @@ export const ProblemPage = ({ problem, input }: Props) => {
       )}
       <TypedTexts form={input?.fields} />
       <p>
-        {messages.contact} <HelpLine line={helpLine} />
+        <Contact national={messages.contact} />
       </p>
       <div class="acts">
         <ButtonLink href={routes.home()} kind="secondary">

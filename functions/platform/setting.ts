@@ -1,4 +1,4 @@
-import { Env, type EnvKey, OperatorSettings } from "../../schemas/runtime/env.ts";
+import { Env, type EnvKey, OperatorSettings, OwnAlliance } from "../../schemas/runtime/env.ts";
 
 /**
  * Reads and validates an environment variable. Throws an error that names it if it is missing or
@@ -27,6 +27,12 @@ export const readHelpLine = (): string | undefined =>
 /** Returns undefined in a function whose manifest entry does not list these settings. */
 export const readOperator = (): OperatorSettings | undefined =>
   OperatorSettings.safeParse(process.env).data;
+
+/** Returns the provincial alliance that the system is for. The host has validated it. */
+export const readOwnAlliance = (): OwnAlliance | undefined => {
+  const json = process.env["OWN_ALLIANCE"] ?? "";
+  return json === "" ? undefined : OwnAlliance.parse(JSON.parse(json));
+};
 
 /** Returns the site's origin if the site also serves the file store, as a single server does. */
 export const readStoreProxyOrigin = (): string | undefined =>

@@ -218,6 +218,7 @@ const buildEnvironment = (sources: EnvironmentSources): Env => {
     TSA_URL: settings.tsaUrl ?? "",
     TRUSTED_PROXIES: settings.trustedProxies ?? "",
     DEMO_PEOPLE: "",
+    OWN_ALLIANCE: "",
   };
 };
 

@@ -41,6 +41,10 @@ export const OperatorSettings = z.object({
 });
 export type OperatorSettings = z.infer<typeof OperatorSettings>;
 
+/** The provincial alliance that a single server is for. Its name replaces the national one. */
+export const OwnAlliance = z.object({ name: NonEmptyString, province: NonEmptyString });
+export type OwnAlliance = z.infer<typeof OwnAlliance>;
+
 /**
  * Every environment variable that a function may read. Each function receives only the keys that
  * its manifest entry lists.
@@ -64,6 +68,8 @@ export const Env = z.object({
   /** The help phone number, shown on every email and page. */
   HELP_LINE: HelpLine,
   ...OperatorSettings.shape,
+  /** `OwnAlliance` as JSON. Empty if the system serves the whole country. */
+  OWN_ALLIANCE: z.string(),
   /** The site's base URL, without a trailing slash. `https` makes cookies secure. */
   PUBLIC_URL: z.url(),
   /** Origin that the browser uploads to and downloads from, for the content security policy. */

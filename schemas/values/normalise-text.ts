@@ -163,3 +163,10 @@ export function matchesSearch(text: string, query: string): boolean {
   const [words, wanted] = [new Set(toSearchWords(text)), toSearchWords(name)];
   return wanted.length > 0 && wanted.every((word) => words.has(word));
 }
+
+/** Ignores the rank, spaces and punctuation: "TP.HCM" is "Thành phố Hồ Chí Minh". */
+export const normaliseProvince = (text: string): string =>
+  normaliseForSearch(text)
+    .replace(/^(?:tinh |thanh pho |t\.?p)/u, "")
+    .replaceAll(/[^a-z\d]/gu, "")
+    .replace(/^hcm$/u, "hochiminh");

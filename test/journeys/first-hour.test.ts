@@ -37,7 +37,7 @@ const pathOf = (page: BrowserPage) => new URL(page.url).pathname;
 /** Returns the links of the setup checklist, in order. */
 const tasksOn = ({ html }: BrowserPage): string[] =>
   parse(html)
-    .querySelectorAll("section[aria-labelledby=setup] a")
+    .querySelectorAll("section[aria-labelledby=setup] li a")
     .map((link) => link.getAttribute("href") ?? "");
 
 /** Signs in with the emailed code. */

@@ -1,5 +1,5 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { readSetting } from "../../platform/setting.ts";
+import { readOwnAlliance, readSetting } from "../../platform/setting.ts";
 import { provide } from "../../platform/inject.ts";
 import { dynamoMailRecords } from "../dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoOperation } from "../dynamodb/dynamo-operation.ts";
@@ -25,6 +25,7 @@ export const mailer = provide("mailer", () =>
       from: readSetting("MAIL_FROM"),
       helpLine: readSetting("HELP_LINE"),
       privacyUrl: `${readSetting("PUBLIC_URL")}${routes.privacy()}`,
+      alliance: readOwnAlliance()?.name,
     },
   ),
 );

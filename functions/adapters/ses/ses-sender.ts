@@ -21,10 +21,12 @@ export type SenderSettings = {
   readonly from: string;
   readonly helpLine: string;
   readonly privacyUrl: string;
+  /** The provincial alliance that the system serves. */
+  readonly alliance?: string | undefined;
 };
 
 /** Creates a function that hands one email to SES. It logs and counts a failure. */
-export const sesSender = ({ from, helpLine, privacyUrl }: SenderSettings) => {
+export const sesSender = ({ from, helpLine, privacyUrl, alliance }: SenderSettings) => {
   const sesClient = new SESv2Client({
     maxAttempts: 2,
     requestHandler: {
@@ -38,7 +40,7 @@ export const sesSender = ({ from, helpLine, privacyUrl }: SenderSettings) => {
 
   const send = async (mail: Mail, attempt = 1): Promise<SendOutcome> => {
     try {
-      const { text, html } = withMailLayout(mail, helpLine, privacyUrl);
+      const { text, html } = withMailLayout(mail, helpLine, privacyUrl, alliance);
       const toContent = (Data: string) => ({ Data, Charset: "UTF-8" });
       await sesClient.send(
         new SendEmailCommand({

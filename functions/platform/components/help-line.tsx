@@ -16,6 +16,17 @@ export const HelpLine = ({ line }: Props) => {
   );
 };
 
+/** Says whom to ask, and the help line. A system that serves one province names its alliance. */
+export const Contact = ({ national }: { readonly national: string }) => {
+  const { language, helpLine, ownAlliance } = usePageContext();
+  return (
+    <>
+      {ownAlliance ? uiMessages[language].own.help(ownAlliance.name) : national}{" "}
+      <HelpLine line={helpLine} />
+    </>
+  );
+};
+
 /** Builds a `tel:` URL from the digits at the start of the help line text. */
 export const toTelUrl = (helpLine: string): string =>
   `tel:${(/^\+?\d[\d .-]*/.exec(helpLine)?.[0] ?? "").replaceAll(/[ .-]/g, "")}`;

@@ -5,7 +5,7 @@ import { helpRoleFor, navigationItemsFor } from "../site/navigation.rules.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
 import { CsrfField } from "./forms/field.tsx";
 import { HeadBasics } from "./head-basics.tsx";
-import { HelpLine } from "./help-line.tsx";
+import { Contact } from "./help-line.tsx";
 import { Icon } from "./state-tag.tsx";
 import { formMessages } from "../forms/form.messages.ts";
 import { usePageContext } from "./use-page-context.ts";
@@ -78,21 +78,22 @@ export const DraftScript = () => {
 
 /** The footer: the product's purpose, the help line, the privacy notice and the trial edition warning. */
 const SiteFooter = () => {
-  const { language, helpLine, mock } = usePageContext();
+  const { language, helpLine, mock, ownAlliance } = usePageContext();
   const messages = uiMessages[language];
   return (
     <footer class="site">
       <div class="bar">
-        <p>{messages.purpose}</p>
+        <p>{ownAlliance ? messages.own.purpose(ownAlliance.name) : messages.purpose}</p>
         {helpLine !== undefined && (
           <p>
-            {messages.help} <HelpLine line={helpLine} />
+            <Contact national={messages.help} />
           </p>
         )}
         <p>
           <a href={routes.privacy()}>{messages.privacy}</a>
         </p>
-        {mock && (
+        {/* A province signs and seals its papers outside the product. */}
+        {mock && !ownAlliance && (
           <p class="mock">
             <Icon name="alert" /> {messages.mock}
           </p>

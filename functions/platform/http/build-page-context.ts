@@ -2,7 +2,7 @@ import * as providers from "../../adapters/providers.ts";
 import { createCsrfToken } from "./authentication.ts";
 import type { PageContext, Viewer } from "../pure/page-context.ts";
 import type { ParsedRequest } from "../request.ts";
-import { readHelpLine, readOperator } from "../setting.ts";
+import { readHelpLine, readOperator, readOwnAlliance } from "../setting.ts";
 
 /** Builds a request's page context. `csrfSecret` is the session cookie or the link token. */
 export const buildPageContext = (
@@ -19,5 +19,6 @@ export const buildPageContext = (
   mock: process.env["SEAL_MODE"] !== "configured",
   helpLine: readHelpLine(),
   operator: readOperator(),
+  ownAlliance: readOwnAlliance(),
   demoPeople: process.env["DEMO_PEOPLE"],
 });

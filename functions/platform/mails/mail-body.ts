@@ -115,6 +115,8 @@ const wrapText = (text: string, indent = ""): string =>
 const messages = {
   product: "Suy Tôn",
   privacy: "Thông báo về dữ liệu cá nhân",
+  ownFooter: (helpLine: string, alliance: string) =>
+    `Thư tự động của hệ thống Suy Tôn, ${alliance}; xin không trả lời thư này. Cần giúp đỡ, xin gọi điện thoại ${helpLine}.`,
   footer: (helpLine: string) =>
     `Thư tự động của hệ thống Suy Tôn, Liên minh Hợp tác xã Việt Nam; xin không trả lời thư này. Cần giúp đỡ, xin gọi Ban Tổ chức cán bộ, điện thoại ${helpLine}.`,
 };
@@ -124,8 +126,10 @@ export const withMailLayout = (
   { subject, text, html }: Pick<Mail, "subject" | "text" | "html">,
   helpLine: string,
   privacyUrl: string,
+  alliance?: string,
 ): MailBody => {
-  const footer = messages.footer(helpLine);
+  const footer =
+    alliance === undefined ? messages.footer(helpLine) : messages.ownFooter(helpLine, alliance);
   return {
     text: `${text}\n\n-- \n${wrapText(footer)}\n${messages.privacy}:\n${privacyUrl}\n`,
     html: `<!doctype html><html lang="vi"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(subject)}</title></head><body style="margin:0;padding:16px 8px;background:#faf7f2"><div style="max-width:600px;margin:0 auto;padding:24px 20px;border:1px solid #e8e0d4;border-radius:14px;background:#ffffff;color:#231c19;font:17px/1.55 'Be Vietnam Pro',system-ui,sans-serif"><p style="margin:0 0 24px;padding-bottom:12px;border-bottom:2px solid #b98e35;color:#a5161d;font-size:20px;font-weight:600">${escapeHtml(messages.product)}</p>${html}<p style="margin:32px 0 0;padding-top:16px;border-top:1px solid #e8e0d4;font-size:14px;color:#655b54">${escapeHtml(footer)} <a href="${escapeHtml(privacyUrl)}" style="color:#655b54">${messages.privacy}</a></p></div></body></html>`,

@@ -14,6 +14,10 @@ export const uiMessages = defineMessages({
     otherLanguage: "English",
     toHelp: "Trợ giúp",
     help: "Cần giúp đỡ, xin gọi Ban Tổ chức cán bộ.",
+    own: {
+      purpose: (alliance: string) => `Thi đua, khen thưởng – ${alliance}`,
+      help: (alliance: string) => `Cần giúp đỡ, xin gọi ${alliance}.`,
+    },
     phone: "Điện thoại:",
     mock: "Bản thử nghiệm: con dấu và chữ ký số là mẫu, không có giá trị pháp lý.",
     nav: {
@@ -87,6 +91,10 @@ export const uiMessages = defineMessages({
     toHelp: "Help",
     help: "For help, phone the Organisation and Personnel Board.",
     phone: "Telephone:",
+    own: {
+      purpose: (alliance) => `Emulation and commendation – ${alliance}`,
+      help: (alliance) => `For help, phone ${alliance}.`,
+    },
     mock: "Trial edition: seal and digital signature are samples without legal effect.",
     nav: {
       home: "My tasks",

@@ -2,7 +2,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { ProblemPage } from "../problem.page.tsx";
 import { seeOther, htmlReply } from "../reply.ts";
 import type { ParsedRequest } from "../request.ts";
-import { readHelpLine } from "../setting.ts";
+import { readHelpLine, readOwnAlliance } from "../setting.ts";
 import { loadViewer } from "../http/authentication.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
 import { buildPageContext } from "../http/build-page-context.ts";
@@ -38,7 +38,7 @@ export const requireSignIn = (): RouteMiddleware => ({
       return htmlReply(pageContext, SessionEndedPage, { kept }, 401);
     }
     return htmlReply(
-      minimalPageContext(language, readHelpLine()),
+      minimalPageContext(language, readHelpLine(), readOwnAlliance()),
       ProblemPage,
       { problem: "signed-out" },
       401,

@@ -1,6 +1,6 @@
-import type { OperatorSettings } from "../../../schemas/runtime/env.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import type { OperatorSettings, OwnAlliance } from "../../../schemas/runtime/env.ts";
 
 /** The signed-in person and the seats that they hold today. */
 export type Viewer = { readonly person: Person; readonly seats: readonly PersonRole[] };
@@ -22,17 +22,24 @@ export type PageContext = {
   /** The help phone number, shown in every page's footer. */
   readonly helpLine?: string | undefined;
   readonly operator?: OperatorSettings | undefined;
+  /** Set if the system serves one province. */
+  readonly ownAlliance?: OwnAlliance | undefined;
   /** The URL of the demo's user picker. */
   readonly demoPeople?: string | undefined;
 };
 
 /** The context of a page that shows nothing of the request, such as an error page. */
-export const minimalPageContext = (language: Language, helpLine?: string): PageContext => ({
+export const minimalPageContext = (
+  language: Language,
+  helpLine?: string,
+  ownAlliance?: OwnAlliance,
+): PageContext => ({
   language,
   path: "/",
   csrfToken: "",
   mock: false,
   helpLine,
+  ownAlliance,
 });
 
 /** Returns the page's path without its query string, as the base of its forms and links. */

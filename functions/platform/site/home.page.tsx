@@ -1,7 +1,7 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Button, ButtonLink } from "../components/forms/button.tsx";
 import { TextField } from "../components/forms/field.tsx";
-import { HelpLine } from "../components/help-line.tsx";
+import { Contact } from "../components/help-line.tsx";
 import { Layout, PageHead } from "../components/layout.tsx";
 import { Notice } from "../components/notice.tsx";
 import { SignInForm } from "../components/forms/sign-in-form.tsx";
@@ -22,7 +22,7 @@ export const HomePage = () => {
       {viewer ? (
         <Notice kind="warning" title={messages.noSeat(viewer.person.name)}>
           <p>
-            {messages.noSeatNext} <HelpLine line={pageContext.helpLine} />
+            <Contact national={messages.noSeatNext} />
           </p>
         </Notice>
       ) : (

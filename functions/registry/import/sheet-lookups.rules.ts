@@ -1,9 +1,9 @@
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { type Organisation } from "../../../schemas/registry/registry.ts";
 import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
-import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { editableOrganisationKinds } from "../organisations/organisation.rules.ts";
 import {
+  normaliseProvince,
   normaliseRegistrationNumber,
   normaliseUnitName,
 } from "../../../schemas/values/normalise-text.ts";
@@ -87,10 +87,3 @@ const normaliseKind = (text: string): string =>
     .replace("lien hiep", "lh")
     .replace(/^quy (?:tin dung(?: nhan dan)?|tdnd)$/u, "qtdnd")
     .replaceAll(" ", "");
-
-/** Ignores the rank, spaces and punctuation: "TP.HCM" is "Thành phố Hồ Chí Minh". */
-const normaliseProvince = (text: string): string =>
-  normaliseForSearch(text)
-    .replace(/^(?:tinh |thanh pho |t\.?p)/u, "")
-    .replaceAll(/[^a-z\d]/gu, "")
-    .replace(/^hcm$/u, "hochiminh");

@@ -67,7 +67,11 @@ export async function uploadSheet(
   const { notes } = table;
   if (table.outcome !== "read")
     return htmlReply(pageContext, UploadSheetPage, { ...pageProps, refusal: table, notes }, 422);
-  const result = await validateAndStage(deps, viewer, provinces, { ...table, year });
+  const result = await validateAndStage(deps, viewer, provinces, {
+    ...table,
+    year,
+    ownProvince: pageContext.ownAlliance?.province,
+  });
   return "wrong" in result
     ? htmlReply(
         pageContext,
@@ -117,7 +121,9 @@ const validateAndStage = async (
     rows,
     notes,
     year,
+    ownProvince,
   }: {
+    readonly ownProvince: string | undefined;
     readonly year: number;
     readonly rows: readonly SheetRow[];
     readonly notes: readonly TableNote[];
@@ -150,7 +156,8 @@ const validateAndStage = async (
     units,
     people,
     provinces,
-    homeProvince: findHomeProvince(viewer, provinces, units),
+    homeProvince:
+      findHomeProvince(viewer, provinces, units) ?? provinces.find((one) => one === ownProvince),
     today,
     kinds: registryMessages.vi.kinds,
     by: viewer.person.id,

@@ -41,6 +41,13 @@ export const OperationPage = () => {
         />
       </section>
       <OperatorSection />
+      <section aria-labelledby="province">
+        <h2 id="province">{messages.province}</h2>
+        <p>{messages.serves(pageContext.ownAlliance?.name)}</p>
+        <SetupCommands
+          selfHosted={`PROVINCE="${pageContext.ownAlliance?.province ?? "Đắk Lắk"}"`}
+        />
+      </section>
       <p>
         <a href={routes.registry()}>{messages.back}</a>
       </p>
@@ -73,7 +80,7 @@ const OperatorSection = () => {
 
 type SetupCommandsProps = {
   readonly selfHosted: string;
-  readonly cloud: string;
+  readonly cloud?: string;
 };
 
 const SetupCommands = ({ selfHosted, cloud }: SetupCommandsProps) => {
@@ -86,11 +93,13 @@ const SetupCommands = ({ selfHosted, cloud }: SetupCommandsProps) => {
         <br />
         <code>{selfHosted}</code>
       </p>
-      <p>
-        {messages.cloud}
-        <br />
-        <code>{cloud}</code>
-      </p>
+      {cloud !== undefined && (
+        <p>
+          {messages.cloud}
+          <br />
+          <code>{cloud}</code>
+        </p>
+      )}
     </>
   );
 };

@@ -1,5 +1,6 @@
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { buildProvinceTasks, type ProvinceSetup } from "./province-setup.rules.ts";
 import { type SetupState, type SetupTask, buildSetupTasks } from "./setup.rules.ts";
 
 /**
@@ -15,14 +16,16 @@ export const canSeeSetupTasks = ({ viewer, demoPeople = "" }: PageContext): bool
 export const pendingSetupChecklist = (
   { viewer, mock, helpLine, operator }: PageContext,
   facts: Omit<SetupState, "helpLine" | "administrator" | "sampleSeal">,
+  province: ProvinceSetup | undefined,
 ): readonly SetupTask[] => {
   if (!viewer) return [];
-  const tasks = buildSetupTasks({
+  const state = {
     ...facts,
     administrator: viewer.person,
     helpLine,
     operator,
     sampleSeal: mock,
-  });
+  };
+  const tasks = province ? buildProvinceTasks(state, province) : buildSetupTasks(state);
   return tasks.every(({ done }) => done) ? [] : tasks;
 };

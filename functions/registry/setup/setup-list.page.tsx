@@ -1,4 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { type Task, TaskList } from "../../platform/components/task-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
@@ -12,7 +13,7 @@ type Props = { readonly tasks: readonly SetupTask[] };
  * for an empty list.
  */
 export const SetupChecklist = ({ tasks }: Props) => {
-  const { language } = usePageContext();
+  const { language, ownAlliance } = usePageContext();
   if (tasks.length === 0) return null;
   const messages = setupMessages[language];
   const doneCount = tasks.filter((task) => task.done).length;
@@ -20,6 +21,11 @@ export const SetupChecklist = ({ tasks }: Props) => {
     <section aria-labelledby="setup">
       <h2 id="setup">{messages.title}</h2>
       <p>{messages.lead(doneCount, tasks.length)}</p>
+      {!ownAlliance && (
+        <p>
+          <a href={`${routes.registryOperation()}#province`}>{messages.oneProvince}</a>
+        </p>
+      )}
       <TaskList items={tasks.map((task) => toListItem(task, language))} />
     </section>
   );

@@ -14,6 +14,7 @@ export const setupMessages = defineMessages({
     title: "Chuẩn bị nhận hồ sơ",
     lead: (done: number, all: number) =>
       `Đã xong ${done} trên ${all} việc. Làm lần lượt từ trên xuống; mỗi dòng tự đổi khi danh bạ đã có. Xong hết thì bảng này không hiện nữa.`,
+    oneProvince: "Chỉ dùng cho một tỉnh? Xem cách đặt để có các bước của tỉnh",
     done: "Đã xong",
     notOpen: "Chưa đến ngày",
     lacking: (names: readonly string[]) =>
@@ -30,6 +31,26 @@ export const setupMessages = defineMessages({
       "own-name": {
         title: "Ghi họ tên của ông/bà",
         hint: "Danh bạ mới có địa chỉ thư; thư và nhật ký cần họ tên.",
+      },
+      reviewer: {
+        title: "Người thẩm định của tỉnh",
+        hint: "Lập khối, mở đợt xét, thẩm định và lập tờ trình. Ông/bà tự giữ vai trò này được.",
+      },
+      "second-person": {
+        title: "Người thứ hai để xác nhận",
+        hint: "Giấy khen và biên bản họp khối cần một người khác người ghi xác nhận. Hãy ghi thêm một người thẩm định, có hộp thư riêng.",
+      },
+      list: {
+        title: "Danh sách hợp tác xã",
+        hint: "Gửi bảng tính sẵn có của cơ quan. Cần ít nhất một đơn vị có thư điện tử để nộp hồ sơ.",
+      },
+      blocs: {
+        title: "Khối thi đua của năm",
+        hint: "Người thẩm định lập. Cần khi bình xét cờ thi đua; giấy khen thì không cần.",
+      },
+      "province-season": {
+        title: "Mở đợt xét của tỉnh",
+        hint: "Người thẩm định mở. Từ ngày đầu của đợt, hợp tác xã nộp được hồ sơ.",
       },
       desk: { title: "Ban Tổ chức cán bộ", hint: "Thẩm định hồ sơ sau khi tỉnh đồng ý." },
       chairman: { title: "Chủ tịch ký quyết định", hint: "Ký bằng đường dẫn trong thư." },
@@ -71,6 +92,7 @@ export const setupMessages = defineMessages({
     title: "Before nominations can be accepted",
     lead: (done: number, all: number) =>
       `${done} of ${all} tasks are done. Work from top to bottom; each line updates automatically once it is recorded. This list disappears when everything is done.`,
+    oneProvince: "Serving only one province? See how to get that province’s steps",
     done: "Done",
     notOpen: "Not open yet",
     lacking: (names: readonly string[]) =>
@@ -87,6 +109,26 @@ export const setupMessages = defineMessages({
       "own-name": {
         title: "Enter your name",
         hint: "The registry only has your email address; emails and the log need a name.",
+      },
+      reviewer: {
+        title: "The province’s reviewer",
+        hint: "Forms blocs, opens seasons, appraises and writes submissions. You may hold this role yourself.",
+      },
+      "second-person": {
+        title: "A second person to confirm",
+        hint: "Someone other than their author must confirm a giấy khen and a bloc’s minutes. Appoint another reviewer, with their own mailbox.",
+      },
+      list: {
+        title: "The list of cooperatives",
+        hint: "Upload your office’s spreadsheet. At least one unit needs an email address to submit a dossier.",
+      },
+      blocs: {
+        title: "Blocs of the year",
+        hint: "The reviewer forms them. A vote on flags needs them; a giấy khen does not.",
+      },
+      "province-season": {
+        title: "Open the province’s season",
+        hint: "The reviewer opens it. From its first day, cooperatives can submit dossiers.",
       },
       desk: { title: "Appraisal desk", hint: "Appraises dossiers after the province has agreed." },
       chairman: { title: "Signing chairman", hint: "Signs using an emailed link." },

@@ -41,7 +41,12 @@ export type SetupTask = {
     | "seal"
     | "help-line"
     | "privacy"
-    | "season";
+    | "season"
+    | "reviewer"
+    | "second-person"
+    | "list"
+    | "blocs"
+    | "province-season";
   readonly done: boolean;
   /** Omitted while the task depends on an earlier one. */
   readonly href?: string | undefined;
@@ -59,7 +64,7 @@ export type SetupTask = {
 
 /** Returns every setup task in the recommended order, with its status and the URL of its page. */
 export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
-  const { seats, clusters, administrator } = state;
+  const { seats, clusters } = state;
   const isHeld = (role: "chairman" | "council-chair" | "desk") =>
     isSeatHeld(seats, role, nationalAllianceId);
   const singleHolderTask = (name: "chairman" | "desk"): SetupTask => ({
@@ -81,12 +86,7 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
   const unstaffed = findUnstaffedAlliances(state);
   const [first] = unstaffed;
   return [
-    // The first administrator's name is their email address until they enter one.
-    {
-      name: "own-name",
-      done: administrator.name !== administrator.email,
-      href: routes.registryPerson(administrator.id),
-    },
+    buildOwnNameTask(state),
     singleHolderTask("desk"),
     singleHolderTask("chairman"),
     {
@@ -104,19 +104,31 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
     },
     buildOfficersTask(state),
     { name: "seal", done: !state.sampleSeal, href: `${routes.registryOperation()}#seal` },
-    {
-      name: "help-line",
-      done: !isSampleHelpLine(state.helpLine),
-      href: `${routes.registryOperation()}#help-line`,
-    },
-    {
-      name: "privacy",
-      done: isOperatorNamed(state.operator),
-      href: `${routes.registryOperation()}#privacy`,
-    },
+    ...buildSettingTasks(state),
     buildSeasonTask(state),
   ];
 };
+
+/** The first administrator's name is their email address until they enter one. */
+export const buildOwnNameTask = ({ administrator }: SetupState): SetupTask => ({
+  name: "own-name",
+  done: administrator.name !== administrator.email,
+  href: routes.registryPerson(administrator.id),
+});
+
+/** What the operator sets, whomever the system serves. */
+export const buildSettingTasks = (state: SetupState): readonly SetupTask[] => [
+  {
+    name: "help-line",
+    done: !isSampleHelpLine(state.helpLine),
+    href: `${routes.registryOperation()}#help-line`,
+  },
+  {
+    name: "privacy",
+    done: isOperatorNamed(state.operator),
+    href: `${routes.registryOperation()}#privacy`,
+  },
+];
 
 /**
  * Every installation starts with some clusters, so their existence proves nothing. A cluster can
@@ -169,7 +181,10 @@ const buildOfficersTask = ({ day, officers, alliances, seats }: SetupState): Set
   };
 };
 
-const buildSeasonTask = ({ day, seasons }: SetupState): SetupTask => {
+export const buildSeasonTask = ({
+  day,
+  seasons,
+}: Pick<SetupState, "day" | "seasons">): SetupTask => {
   const [next] = seasons
     .filter(({ closes }) => day <= closes)
     .toSorted((a, b) => a.opens.localeCompare(b.opens));

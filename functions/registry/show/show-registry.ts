@@ -12,6 +12,7 @@ import { findSecondApprovers } from "../second-approval/second-approval.ts";
 import { loadCalendar } from "./load-calendar.ts";
 import { loadPendingProposals } from "./load-proposals.ts";
 import { loadRoles } from "../seats/list/load-roles.ts";
+import { loadProvinceSetup } from "../setup/load-province-setup.ts";
 import { canSeeSetupTasks, pendingSetupChecklist } from "../setup/open-tasks.rules.ts";
 import { selectListPage } from "../seats/list/paging.rules.ts";
 import { RegistrySearchPage } from "./registry-search.page.tsx";
@@ -89,6 +90,9 @@ const showStartPage = async (
       showsSetup ? loadOfficerUnits(registry, day) : undefined,
     ]);
   const facts = { ...calendar, ...ofYear, day, seats, alliances };
+  const { ownAlliance } = pageContext;
+  const province =
+    showsSetup && ownAlliance ? await loadProvinceSetup(deps, ownAlliance.province) : undefined;
   const sent = proposals.find(({ proposal }) => proposal.id === query.get("proposed"));
   const approvers = sent ? await findSecondApprovers(deps, sent.proposal) : [];
   return htmlReply(pageContext, RegistryPage, {
@@ -101,7 +105,7 @@ const showStartPage = async (
     selectedYear: requestedYear === undefined ? undefined : buildClustersView(facts),
     setup:
       officers && ofYear.isCurrentYear
-        ? pendingSetupChecklist(pageContext, { ...facts, officers })
+        ? pendingSetupChecklist(pageContext, { ...facts, officers }, province)
         : [],
     notice: registryNotices.find((value) => value === query.get("said")),
     handedOver: await loadHandOverSummary(deps, query),

@@ -21,6 +21,7 @@ import { writeFolderMarker } from "./migrations/folder-marker.ts";
 import { migrateTable, prepareFolder, printMigration } from "./migrations/migrate-folder.ts";
 import { readTableFormat } from "./migrations/table-marker.ts";
 import { createHostMonitor } from "./monitoring/host-monitor.ts";
+import { readOwnAlliance } from "./own-alliance.ts";
 import { startSchedules } from "./schedules.ts";
 import {
   assertSealUsable,
@@ -143,6 +144,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     seal: readSealSettings(env),
     helpLine: readHelpLine(env),
     operatorSettings: readOperatorSettings(env),
+    ownAlliance: readOwnAlliance(env),
     trustedProxies: readTrustedProxies(env),
     demoPeople: demo ? signInPath : "",
   });

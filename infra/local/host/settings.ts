@@ -25,6 +25,7 @@ type EnvironmentSources = {
   readonly seal: Pick<Env, "SEAL_MODE" | "TSA_URL">;
   readonly helpLine: Env["HELP_LINE"];
   readonly operatorSettings: OperatorSettings;
+  readonly ownAlliance?: Env["OWN_ALLIANCE"];
   readonly trustedProxies?: Env["TRUSTED_PROXIES"];
   readonly demoPeople: Env["DEMO_PEOPLE"];
 };
@@ -61,6 +62,7 @@ const allVariables = ({
   seal,
   helpLine,
   operatorSettings,
+  ownAlliance = "",
   trustedProxies = "",
   demoPeople,
 }: Omit<EnvironmentSources, "functions" | "access">): Env => ({
@@ -75,6 +77,7 @@ const allVariables = ({
   MAIL_FROM: serverMode?.mailFrom ?? localConfig.mailFrom,
   HELP_LINE: helpLine,
   ...operatorSettings,
+  OWN_ALLIANCE: ownAlliance,
   PUBLIC_URL: serverMode?.publicUrl ?? publicUrl,
   STORE_ORIGIN: serverMode?.publicUrl ?? new URL(endpoints.s3).origin,
   BALLOT_KEY_ID: localConfig.keys.ballots,

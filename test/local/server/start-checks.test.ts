@@ -32,6 +32,7 @@ it.each([
   ["SMTP_URL", "https://suyton:hunter2@mail.example", "is malformed"],
   ["SMTP_URL", "smtp://suyton:hunter2%@mail.example", "is malformed"],
   ["SMTP_URL", "smtp://suyton:hunter2@mail.example?ignoreTLS=true", "is malformed"],
+  ["PROVINCE", "Kon Tum", 'is "Kon Tum": it must be one of'],
   ["ALARM_EMAIL", "nobody", 'is "nobody"'],
   ["ADMIN_EMAIL", "nobody", 'is "nobody"'],
   ["AWS_ENDPOINT_URL_SESV2", "http://127.0.0.1:1", "cannot be used"],

@@ -2,6 +2,7 @@ import { isIP } from "node:net";
 import * as z from "zod";
 import { StartFailure } from "../../errors.ts";
 import { readSealSettings } from "../data-folder/seal-folder.ts";
+import { readOwnAlliance } from "../own-alliance.ts";
 import {
   endpointVariables,
   readHelpLine,
@@ -58,6 +59,7 @@ export function readServerSettings(env: Variables): ServerSettings {
   // The host reads these later, when it has already written to the data folder.
   readHelpLine(env);
   readOperatorSettings(env);
+  readOwnAlliance(env);
   readSealSettings(env);
   readAddress(env, "ADMIN_EMAIL");
   const hasPublicName = url.hostname.includes(".") && isIP(url.hostname) === 0;

@@ -1,0 +1,23 @@
+import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { ProvinceSetup } from "./province-setup.rules.ts";
+
+/** Returns undefined if a merger has ended the province's alliance. */
+export async function loadProvinceSetup(
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  province: string,
+): Promise<ProvinceSetup | undefined> {
+  const now = clock.now();
+  const day = toLocalDate(now);
+  const alliance = (await registry.listAlliances()).find(
+    (one) => one.province === province && isInForce(one, day),
+  );
+  if (!alliance) return undefined;
+  const [holders, seasons] = await Promise.all([
+    registry.listNonOfficerHolders(day),
+    registry.listSeasons(alliance.id),
+  ]);
+  // A season in January is about the year before.
+  const year = seasons.find(({ closes }) => day <= closes)?.year ?? Number(day.slice(0, 4));
+  return { now, alliance, holders, seasons, blocs: await registry.listClusters(year, alliance.id) };
+}

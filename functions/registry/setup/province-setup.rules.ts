@@ -1,0 +1,79 @@
+import type { Instant } from "../../../schemas/primitives.ts";
+import type {
+  Cluster,
+  Organisation,
+  Person,
+  PersonRole,
+  Season,
+} from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { isListedOrganisation } from "../../platform/pure/join-status.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
+import {
+  buildOwnNameTask,
+  buildSeasonTask,
+  buildSettingTasks,
+  type SetupState,
+  type SetupTask,
+} from "./setup.rules.ts";
+import { appointUrl } from "./vacancies.rules.ts";
+
+/** What the checklist of a system that serves one province needs besides `SetupState`. */
+export type ProvinceSetup = {
+  readonly now: Instant;
+  readonly alliance: Organisation;
+  /** Everyone who holds a seat other than an officer's. */
+  readonly holders: readonly { readonly person: Person; readonly role: PersonRole }[];
+  readonly blocs: readonly Cluster[];
+  readonly seasons: readonly Season[];
+};
+
+/** A province needs no desk, chairman, council, cluster or seal. */
+export function buildProvinceTasks(
+  state: SetupState,
+  province: ProvinceSetup,
+): readonly SetupTask[] {
+  const { day, officers, administrator } = state;
+  const { now, alliance, holders, blocs, seasons } = province;
+  const reviewers = holders.filter(
+    ({ role }) => role.role === "reviewer" && role.organisationId === alliance.id,
+  );
+  const checkers = [
+    ...reviewers,
+    ...holders.filter(({ role }) => role.role === "desk" || role.role === "administrator"),
+  ];
+  const hasSecondPerson = ({ person }: { readonly person: Person }) =>
+    checkers.some((other) => areIndependent(person, other.person, now));
+  // Only a reviewer can open the pages of blocs and seasons.
+  const isReviewer = reviewers.some(({ person }) => person.id === administrator.id);
+  const reviewerHref = (path: string) =>
+    isReviewer ? `${path}?alliance=${alliance.id}` : undefined;
+  const appointReviewer = appointUrl(alliance.id, "reviewer");
+  return [
+    buildOwnNameTask(state),
+    { name: "reviewer", done: reviewers.length > 0, href: appointReviewer },
+    {
+      name: "second-person",
+      done: reviewers.length > 0 && reviewers.every(hasSecondPerson),
+      href: appointReviewer,
+    },
+    {
+      name: "list",
+      done:
+        officers === "many" ||
+        officers.some((unit) => isListedOrganisation(unit) && unit.province === alliance.province),
+      href: routes.registryUpload(),
+    },
+    {
+      name: "blocs",
+      done: blocs.some(({ dissolved }) => !dissolved),
+      href: reviewerHref(routes.blocs()),
+    },
+    ...buildSettingTasks(state),
+    {
+      ...buildSeasonTask({ day, seasons }),
+      name: "province-season",
+      href: reviewerHref(routes.provinceSeasons()),
+    },
+  ];
+}

@@ -1,0 +1,113 @@
+// @module-tag full
+import { parse } from "node-html-parser";
+import { expect, it, onTestFinished } from "vitest";
+import { startHost } from "../../../infra/local/host/host.ts";
+import { prepareServerMode } from "../../../infra/local/host/server/server-mode.ts";
+import { closeBrowsers, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
+import {
+  appointAdministrator,
+  loadBaseRegistry,
+} from "../../../infra/scenarios/demo/start-demo.ts";
+import {
+  commendByList,
+  expectAccepted,
+  postForm,
+} from "../../../infra/scenarios/demo/steps/province.ts";
+import {
+  readConfirmedAwards,
+  readUnits,
+} from "../../../infra/scenarios/season/provinces/read-pages.ts";
+import {
+  commitUnits,
+  confirmAwards,
+} from "../../../infra/scenarios/season/provinces/reviewer-steps.ts";
+import { createTestFolder } from "../s3/test-store.ts";
+import { playWithDeliveredMail } from "./delivered-mail-only.ts";
+import { findFreePort, startSmtpInbox } from "./smtp-inbox.ts";
+
+const [lan, minh] = ["lan@lienminh.example", "minh@lienminh.example"];
+const alliance = "Liên minh HTX tỉnh Đắk Lắk";
+const list = `STT;Tên HTX;Địa chỉ;Mã số thuế;Người đại diện;Điện thoại;Email
+1;HTX cà phê Mẫu;xã Ea Tu;6000000001;Y Lụa;0912345678;lua@mau.example
+2;HTX mật ong Mẫu;xã Ea Kar;6000000002;Trần Thị Mai;0905111222;`;
+
+it("leads one province from an empty server to a recorded giấy khen", async () => {
+  await using inbox = await startSmtpInbox();
+  const [dataDir, port] = [await createTestFolder(), await findFreePort()];
+  const site = `http://127.0.0.1:${port}`;
+  const env = {
+    PUBLIC_URL: site,
+    SMTP_URL: inbox.url(),
+    MAIL_FROM: "thu@suyton.example",
+    PROVINCE: "Dak Lak",
+    HELP_LINE: "0262 123 4567",
+  };
+  const serverMode = await prepareServerMode(env, { dataDir, port });
+  const clockStart = Date.parse("2026-03-02T02:00:00Z");
+  const host = await startHost({ dataDir, port, env, serverMode, clockStart });
+  onTestFinished(async () => {
+    closeBrowsers();
+    await host.close();
+  });
+  await loadBaseRegistry(host);
+  await appointAdministrator(host, lan);
+  playWithDeliveredMail(site, inbox);
+  const admin = await signedInBrowser(site, lan);
+  const readTasks = async () =>
+    new Map(
+      parse((await admin.open("/registry")).html)
+        .querySelectorAll("section[aria-labelledby=setup] li a")
+        .map((link) => [link.textContent, link.getAttribute("href") ?? ""]),
+    );
+  const findTask = async (title: string) => {
+    const tasks = await readTasks();
+    expect([...tasks.keys()]).toContain(title);
+    return tasks.get(title) ?? "";
+  };
+
+  for (const { text } of [await admin.open("/registry"), await admin.open("/nominations/none")])
+    expect(text).not.toMatch(/Cụm thi đua của năm|gọi Ban Tổ chức|hỏi Ban Tổ chức/u);
+  expect(
+    parse((await admin.open("/registry")).html).querySelector("footer")?.textContent,
+  ).toContain(`xin gọi ${alliance}. Điện thoại: 0262 123 4567`);
+  expect(inbox.mails[0]?.html).toMatch(new RegExp(`Suy Tôn, ${alliance};.*0262 123 4567`, "u"));
+
+  const name = "Trần Thị Lan";
+  await postForm(admin, await findTask("Ghi họ tên của ông/bà"), "email", {
+    name,
+    reason: "Lần đầu",
+  });
+  await postForm(admin, await findTask("Người thẩm định của tỉnh"), "email", { name, email: lan });
+  await postForm(admin, await findTask("Người thứ hai để xác nhận"), "email", {
+    name: "Lê Văn Minh",
+    email: minh,
+  });
+  const { forms } = await admin.open(await findTask("Danh sách hợp tác xã"));
+  const file = { fileName: "danh-sach.csv", mediaType: "text/csv", bytes: Buffer.from(list) };
+  await commitUnits(
+    admin,
+    expectAccepted(
+      await admin.upload(
+        forms.find(({ multipart }) => multipart)!,
+        file,
+      ),
+    ),
+  );
+  const { links } = await postForm(admin, await findTask("Mở đợt xét của tỉnh"), "name", {
+    awards: ["COMMENDATION"],
+  });
+  expect((await admin.open(await findTask("Khối thi đua của năm"))).status).toBe(200);
+  expect([...(await readTasks()).keys()].join(", ")).not.toMatch(/Người|Danh sách|đợt xét/u);
+
+  const season = links
+    .find(({ href }) => href.includes("/province/seasons/"))!
+    .href.split("/")
+    .at(-1)!;
+  await commendByList(admin, season, {
+    lines: "HTX mật ong Mẫu",
+    number: "01",
+    signer: "Phan Văn Phiếu",
+  });
+  await confirmAwards(site, minh);
+  expect(await readConfirmedAwards(admin, await readUnits(admin))).toHaveLength(1);
+}, 300_000);
