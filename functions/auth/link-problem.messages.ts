@@ -27,7 +27,7 @@ export const linkProblemMessages = defineMessages({
       },
       recused: {
         title: "Ông/bà không tham gia việc này",
-        next: "Ông/bà cùng đơn vị hoặc cùng tỉnh với người được đề nghị, nên không xét và không bỏ phiếu. Kết quả sẽ ghi rõ điều này.",
+        next: "Ông/bà có liên quan đến người được đề nghị, nên không xét và không bỏ phiếu. Kết quả sẽ ghi rõ điều này.",
       },
       "own-matter": {
         title: "Ông/bà không thẩm định hồ sơ này",
@@ -84,7 +84,7 @@ export const linkProblemMessages = defineMessages({
       },
       recused: {
         title: "You are recused from this matter",
-        next: "You belong to the same unit or province as a nominee, so you neither review nor vote. The result will say so.",
+        next: "You are connected with a nominee, so you neither review nor vote. The result will say so.",
       },
       "own-matter": {
         title: "You cannot review this nomination",

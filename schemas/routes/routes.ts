@@ -142,6 +142,7 @@ export const routes = {
   sessionExtend: defineRoute("/sessions/{id}/extend"),
   sessionLink: defineRoute("/sessions/{id}/link"),
   sessionMeeting: defineRoute("/sessions/{id}/meeting"),
+  sessionMinutes: defineRoute("/sessions/{id}/minutes"),
   sessionMinutesPdf: defineRoute("/sessions/{id}/minutes.pdf"),
   sessionOpinions: defineRoute("/sessions/{id}/opinions"),
   sessionOpinion: defineRoute("/sessions/{id}/opinions/{person}"),

@@ -80,6 +80,8 @@ export const ProvinceSubmission = z.object({
   /** How a decision cites the alliance's own rules on awards (`Quy chế`), without `Căn cứ`. */
   statute: NonEmptyString.optional(),
   entries: z.array(SubmissionEntry).min(1),
+  /** The ballots in which blocs ranked its entries. Absent before data format 6. */
+  ballots: z.array(z.object({ sessionId: Id, bloc: NonEmptyString })).optional(),
   /** How many entries have an answer. No hash covers it. */
   answeredEntries: NonNegativeInt.optional(),
   /** The digest of the document's content, which recognises a repeated request to draw it. */

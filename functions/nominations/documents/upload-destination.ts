@@ -9,6 +9,7 @@ import {
 import { submissionSlots } from "../province-submission/province-submission.rules.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
+import { changeSignedMinutes } from "./change-signed-minutes.ts";
 import { addCheckedFile } from "./files.rules.ts";
 import { exceededFileLimit, insertIntoSlot } from "./pages.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -23,8 +24,8 @@ type UploadDestination = {
 };
 
 /**
- * Loads the dossier, answer, people list, submission or earlier award that an upload belongs to, with a
- * function to add the file; undefined if it no longer accepts files.
+ * Loads the dossier, answer, people list, submission, minutes or earlier award that an upload belongs to,
+ * with a function to add the file; undefined if it no longer accepts files.
  */
 export async function loadUploadDestination(
   deps: Pick<Deps, "earlierAwards" | "nominations" | "peopleLists" | "sessions" | "submissions">,
@@ -58,6 +59,13 @@ export async function loadUploadDestination(
     return {
       files: await deps.sessions.listMeetingFiles(id),
       addFile: (file) => addToMeeting(deps, file),
+    };
+  }
+  if (id.startsWith("s-")) {
+    if ((await deps.sessions.find(id))?.state !== "announced") return undefined;
+    return {
+      files: await deps.sessions.listMeetingFiles(id),
+      addFile: (file) => addToSignedMinutes(deps, file),
     };
   }
   const dossier = await deps.nominations.findWithFiles(id);
@@ -154,6 +162,17 @@ function addToMeeting(
     await sessions.saveMeeting(meeting, { files: insertIntoSlot(files, toSave) });
     return { outcome: toSave.state };
   });
+}
+
+async function addToSignedMinutes(
+  deps: Pick<Deps, "sessions">,
+  file: DossierFile,
+): Promise<FileCheckResult> {
+  const isThis = ({ id }: DossierFile) => id === file.id;
+  const saved = await changeSignedMinutes(deps, file.nominationId, (files) =>
+    files.some(isThis) ? [] : insertIntoSlot(files, enforceFileLimits(file, files, undefined)),
+  );
+  return { outcome: saved.find(isThis)?.state ?? "ignored" };
 }
 
 /** Turns a file that would exceed a limit into a refused file. */

@@ -27,16 +27,18 @@ import {
   titleOf,
   Uploads,
 } from "./submission.page.tsx";
+import { UnsignedMinutes, type UnsignedMinutesProps } from "./unsigned-minutes.page.tsx";
 
-type DrawnProps = SubmissionProps & {
-  /** Set if the upload is a verified, digitally signed copy. */
-  readonly certificates: readonly CertificateClaims[] | undefined;
-  readonly form: StateOf<typeof issueForm>;
-  readonly fault?: IssueFault | undefined;
-  readonly through: "mailed-link" | "session";
-  readonly uploadStatus: UploadStatus | undefined;
-  readonly uploadForms: Readonly<Record<SubmissionPart, PresignedUploadForm>>;
-};
+type DrawnProps = SubmissionProps &
+  UnsignedMinutesProps & {
+    /** Set if the upload is a verified, digitally signed copy. */
+    readonly certificates: readonly CertificateClaims[] | undefined;
+    readonly form: StateOf<typeof issueForm>;
+    readonly fault?: IssueFault | undefined;
+    readonly through: "mailed-link" | "session";
+    readonly uploadStatus: UploadStatus | undefined;
+    readonly uploadForms: Readonly<Record<SubmissionPart, PresignedUploadForm>>;
+  };
 
 /** Renders a drawn submission: download it, upload the signed copy and the minutes, send it. */
 export const DrawnSubmissionPage = (props: DrawnProps) => {
@@ -70,6 +72,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <Summary {...props} />
       <LegalWarnings {...props} />
+      <UnsignedMinutes {...props} />
       <RepeatedNames {...props} />
       <h2>{messages.download}</h2>
       <p>{messages.downloadLead}</p>

@@ -10,6 +10,7 @@ import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { getUploadStatus, uploadReturnQuery } from "../documents/files.rules.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
+import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage } from "./issue-submission.page.tsx";
 import { loadOwnSubmission, type SenderRequest } from "./sender.ts";
@@ -22,7 +23,7 @@ import {
 import { type IssueFault, issueForm, preventsIssue } from "./submission-forms.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 
-type IssueDeps = FinishDeps & Pick<Deps, "checkSignedCopy" | "files">;
+type IssueDeps = FinishDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions">;
 
 /**
  * Handles one submission: shows it, opens one of its files (`?file=`), removes an upload (`remove`)
@@ -157,16 +158,17 @@ const showDrawn = async (
   };
   // The pages of a scan add up. A refused or digitally signed file gives way to the next upload.
   const isComplete = certificates !== undefined || (fault !== undefined && fault !== "not-one-pdf");
-  const [signed, minutes] = await Promise.all([
+  const [signed, minutes, unsignedBallots] = await Promise.all([
     signForm("signed", isComplete ? "all" : undefined),
     signForm("minutes"),
+    loadUnsignedBallots(deps, submission),
   ]);
   const uploadStatus = getUploadStatus(query, files);
   const uploadForms = { signed, minutes };
   return htmlReply(
     pageContext,
     DrawnSubmissionPage,
-    { ...view, through, uploadStatus, uploadForms },
+    { ...view, through, uploadStatus, uploadForms, unsignedBallots },
     status,
   );
 };

@@ -1,6 +1,7 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
+import type { SignedMinutes } from "../../../schemas/votes/signed-minutes.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import type { Lagging, Page } from "../paging.ts";
@@ -58,8 +59,14 @@ export type SessionStore = {
   readonly findClusterYear: (clusterId: string, year: number) => Promise<ClusterYear>;
   readonly findMeeting: (id: Id) => Promise<BlocMeeting | undefined>;
   readonly listMeetings: (seasonId: string) => Promise<BlocMeeting[]>;
-  /** Lists every upload of a meeting's minutes, including refused and removed ones, oldest first. */
+  /** Lists every upload of a meeting's or session's minutes, also refused and removed ones, oldest first. */
   readonly listMeetingFiles: (id: Id) => Promise<DossierFile[]>;
+  readonly findSignedMinutes: (sessionId: Id) => Promise<SignedMinutes>;
+  /** Saves the count with the changed files. Throws `StaleWrite` on a conflict. */
+  readonly saveSignedMinutes: (
+    minutes: SignedMinutes,
+    files: readonly DossierFile[],
+  ) => Promise<void>;
   /**
    * Saves a meeting record and any changed files. With `opened` it counts as an opening of its
    * bloc, so that no session starts at the same moment. Throws `StaleWrite` on a conflict.

@@ -5,12 +5,11 @@ import type {
   SubmissionEntry,
   SubmissionFile,
 } from "../../../schemas/submissions/province-submission.ts";
-import { filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
+import { currentFiles, filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
 import { hashDossier } from "../../nominations/submit/submission.rules.ts";
 import { Altered } from "../../platform/pure/errors.ts";
 import { fileNameForType, toFileSlug } from "../../platform/pure/files/file-name.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { loadBlocMinutes } from "../../votes/minutes/bloc-minutes.ts";
 import { drawSessionMinutes } from "../../votes/minutes/draw-session-minutes.ts";
 import { buildScoreWorkbook } from "./score-workbook.rules.ts";
 
@@ -37,8 +36,7 @@ export async function listBundleFolders(
   { entries, issue }: Pick<ProvinceSubmission, "entries" | "issue">,
 ): Promise<BundleFolder[]> {
   const found = await deps.nominations.findMany(entries.flatMap((one) => one.nominationId ?? []));
-  const byVote = Map.groupBy(found, (one) => one.blocResult?.meetingId ?? one.sessionId ?? "");
-  const votes = [...byVote].filter(([id]) => id !== "").toSorted(([a], [b]) => a.localeCompare(b));
+  const voteIds = new Set(found.flatMap((one) => one.blocResult?.meetingId ?? one.sessionId ?? []));
   const sheets = new Map(found.map(({ id, scoreSheet }) => [id, scoreSheet]));
   const papers = [
     ...(issue?.signed ?? []).map((file, index) => stored(deps, `to-trinh-${index + 1}`, file)),
@@ -48,11 +46,7 @@ export async function listBundleFolders(
   ];
   return [
     () => Promise.resolve(papers),
-    ...votes.map(
-      ([id, nominations]) =>
-        () =>
-          loadMinutes(deps, id, nominations),
-    ),
+    ...[...voteIds].toSorted((a, b) => a.localeCompare(b)).map((id) => () => loadMinutes(deps, id)),
     ...entries.map(
       (entry, index) => () => loadDossier(deps, entry, index, sheets.get(entry.nominationId ?? "")),
     ),
@@ -73,25 +67,20 @@ const stored = ({ files }: ContentDeps, path: string, file: SubmissionFile): Bun
   },
 });
 
-async function loadMinutes(deps: ContentDeps, id: string, nominations: readonly Nomination[]) {
-  const isBloc = nominations.some(({ blocResult }) => blocResult);
-  const minutes = isBloc ? await loadBlocMinutes(deps, nominations) : await drawCouncil(deps, id);
-  return minutes.map(({ name, bytes }) => ({
-    name: `bien-ban/${name}`,
-    read: () => Promise.resolve(bytes),
-  }));
-}
-
-async function drawCouncil(deps: ContentDeps, id: string) {
-  const session = await deps.sessions.find(id);
-  if (session?.state !== "announced") return [];
-  const facts = { leaderId: undefined, voted: new Set<string>() };
-  return [
-    {
-      name: `bien-ban-bo-phieu-${id}.pdf`,
-      bytes: await drawSessionMinutes(deps, session, () => Promise.resolve(facts)),
-    },
-  ];
+/** Loads the signed minutes of a meeting or a ballot. A ballot that has none gets them drawn, unsigned. */
+async function loadMinutes(deps: ContentDeps, id: string): Promise<BundleFile[]> {
+  const isMeeting = id.startsWith("m-");
+  const session = isMeeting ? undefined : await deps.sessions.find(id);
+  if (!isMeeting && session?.state !== "announced") return [];
+  const body =
+    session?.allianceId === undefined ? "bo-phieu" : toFileSlug(session.bodyName).slice(0, 50);
+  const path = `bien-ban/bien-ban-${isMeeting ? "hop-khoi" : body}-${id}`;
+  const pages = currentFiles(await deps.sessions.listMeetingFiles(id));
+  if (!session || pages.length > 0)
+    return pages.map((file, index) => stored(deps, `${path}-${index + 1}`, file));
+  const facts = { leaderId: session.leader?.organisationId, voted: new Set<string>() };
+  const read = () => drawSessionMinutes(deps, session, () => Promise.resolve(facts));
+  return [{ name: `${path}-chua-ky.pdf`, read }];
 }
 
 async function loadDossier(

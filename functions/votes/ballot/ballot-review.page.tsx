@@ -8,7 +8,7 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { HiddenAnswers } from "./hidden-answers.page.tsx";
 import { voteMessages } from "../session/votes.messages.ts";
-import { type BallotPaper, whyNotVotable } from "./ballot.rules.ts";
+import { type BallotPaper, explainNoVote } from "./ballot.rules.ts";
 import { ballotMessages } from "./ballot.messages.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 
@@ -33,7 +33,7 @@ export const BallotReviewPage = ({ session, paper, answers }: Props) => {
           if (!answer)
             return {
               label: name,
-              value: messages[whyNotVotable(paper, nominationId) ?? "recused"],
+              value: explainNoVote(paper, nominationId, language),
             };
           const choice = voteMessages[language].choices[answer.choice];
           return {

@@ -198,3 +198,11 @@ const findOverReasonBudget = (answers: readonly BallotAnswer[]): string[] => {
 /** Sorts by nomination id, so that the order of the answers reveals nothing. */
 const sortAnswers = (answers: readonly BallotAnswer[]) =>
   answers.toSorted((a, b) => (a.nominationId < b.nominationId ? -1 : 1));
+
+/** Tells a voter why a nominee's question is left out of the ballot. */
+export function explainNoVote(paper: BallotPaper, id: string, language: Language): string {
+  const messages = ballotMessages[language];
+  if (paper.withdrawn.has(id)) return messages.withdrawn;
+  if (paper.recusedByName.has(id)) return messages.recusedByName;
+  return (paper.inBloc ? messages.bloc : messages).recused;
+}

@@ -11,7 +11,7 @@ import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { RequestsFold } from "./requests/requests.page.tsx";
-import type { BallotPaper } from "./ballot.rules.ts";
+import { type BallotPaper, explainNoVote } from "./ballot.rules.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
 
@@ -113,11 +113,7 @@ export const NomineeQuestion = (props: NomineeProps) => {
       )}
       {paper.recused.has(id) ? (
         <p>
-          <strong>
-            {paper.recusedByName.has(id)
-              ? messages.recusedByName
-              : (paper.inBloc ? messages.bloc : messages).recused}
-          </strong>
+          <strong>{explainNoVote(paper, id, language)}</strong>
         </p>
       ) : (
         <FormField

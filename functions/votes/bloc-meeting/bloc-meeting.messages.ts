@@ -33,10 +33,6 @@ export const blocMeetingMessages = defineMessages({
     unit: "Đơn vị",
     result: "Kết quả",
     edit: "Sửa kết quả",
-    minutes: "Biên bản đã ký",
-    minutesLead: "Gửi bản quét hoặc ảnh chụp từng trang.",
-    upload: "Gửi biên bản",
-    remove: "Bỏ",
     send: "Gửi để xác nhận",
     checked: "Tôi đã đối chiếu kết quả với biên bản",
     confirmLead:
@@ -89,10 +85,6 @@ export const blocMeetingMessages = defineMessages({
     unit: "Unit",
     result: "Result",
     edit: "Correct the result",
-    minutes: "Signed minutes",
-    minutesLead: "Upload a scan, or a photo of each page.",
-    upload: "Upload the minutes",
-    remove: "Remove",
     send: "Send for confirmation",
     checked: "I have compared the result with the minutes",
     confirmLead:

@@ -1,28 +1,20 @@
-import { type DossierFile, maxFilesPerDocument } from "../../../schemas/files/dossier.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
-import { currentFiles } from "../../nominations/documents/file-order.rules.ts";
-import { filesMessages } from "../../nominations/documents/files.messages.ts";
 import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
-import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
-import { Button } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
-import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
-import {
-  type PresignedUploadForm,
-  UploadForm,
-} from "../../platform/components/forms/upload-form.tsx";
+import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
+import { MinutesFiles, UploadNotice } from "../minutes/minutes-files.page.tsx";
 import { blocsPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import { describeEntry, meetingAnswerForms } from "./bloc-meeting.rules.ts";
@@ -48,7 +40,6 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
   const { language } = pageContext;
   const messages = blocMeetingMessages[language];
   const { state, returned, sent, confirmed } = meeting;
-  const waiting = uploadStatus?.outcome === "received" ? undefined : uploadStatus?.outcome;
   const invalid = props.confirmForm ?? props.returnForm;
   const describe = (label: string, by: BlocMeeting["sent"]) =>
     by && state !== "draft"
@@ -68,11 +59,7 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
           <TypedTexts form={pageContext.postedForm} />
         </Notice>
       )}
-      {waiting && (
-        <Notice kind="info" title={filesMessages[language][waiting]}>
-          <p>{filesMessages[language][`${waiting}Next`]}</p>
-        </Notice>
-      )}
+      <UploadNotice status={uploadStatus} />
       <PageHead title={messages.title} caption={`${bloc.name} · ${season.name}`} />
       {state === "draft" && returned && (
         <Notice kind="warning" title={messages.returned(returned.name)}>
@@ -106,7 +93,7 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
           <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>
         </p>
       )}
-      <Minutes {...props} />
+      <MinutesFiles {...props} path={routes.meeting(meeting.id)} />
       {(props.isOrganiser || (props.mayConfirm && props.meeting.state !== "draft")) && (
         <Actions {...props} />
       )}
@@ -116,64 +103,6 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
         </p>
       )}
     </Layout>
-  );
-};
-
-const Minutes = ({ meeting, files, uploadForm }: MeetingPageProps) => {
-  const { language } = usePageContext();
-  const messages = blocMeetingMessages[language];
-  const path = routes.meeting(meeting.id);
-  const pages = currentFiles(files);
-  const refusals = files.flatMap((file) => {
-    if (file.state !== "refused" || file.removed) return [];
-    const { why, next } = describeFileRefusal(file.reason, language, file.details);
-    return [`${file.name}: ${why} ${next}`];
-  });
-  return (
-    <section aria-labelledby="minutes">
-      <h2 id="minutes">{messages.minutes}</h2>
-      {pages.length > 0 && (
-        <FileList>
-          {pages.map(({ id, name, size, pages: count, thumbnail }) => (
-            <FileRow
-              name={name}
-              href={`${path}?file=${id}`}
-              bytes={size}
-              pages={count ?? undefined}
-              thumbnail={thumbnail}
-            >
-              {uploadForm && (
-                <form method="post" action={path}>
-                  <CsrfField />
-                  <Button kind="secondary" name="remove" value={id}>
-                    {messages.remove}
-                    <span class="hidden"> – {name}</span>
-                  </Button>
-                </form>
-              )}
-            </FileRow>
-          ))}
-        </FileList>
-      )}
-      {uploadForm && (
-        <div class={refusals.length > 0 ? "field wrong" : "field"}>
-          <p class="hint">{messages.minutesLead}</p>
-          {refusals.map((text) => (
-            <p class="field-error">{text}</p>
-          ))}
-          <UploadForm
-            name="minutes"
-            label={messages.minutes}
-            form={uploadForm}
-            submitLabel={messages.upload}
-            several={{
-              max: maxFilesPerDocument,
-              tooMany: describeFileRefusal("too-many-files", language).why,
-            }}
-          />
-        </div>
-      )}
-    </section>
   );
 };
 

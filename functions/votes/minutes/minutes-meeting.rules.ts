@@ -1,6 +1,7 @@
 import type { MinutesMember } from "../../../schemas/documents/minutes-document.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { meetingMessages } from "../session/meeting.messages.ts";
+import { describeRecusalGround } from "../session/recusal.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 import { isVietnameseSyllable } from "../../../schemas/values/syllables.ts";
 
@@ -57,9 +58,10 @@ const waysToAttend = {
  * whose attendance was not entered gets blanks to fill in.
  */
 export const describeAttendance = (
-  { results, meeting }: Session,
+  session: Session,
   members: readonly MinutesMember[],
 ): string[] => {
+  const { results, meeting } = session;
   const entered = (["inPerson", "remote"] as const).flatMap((how) => {
     const count = meeting?.[how]?.length ?? 0;
     return count === 0 ? [] : [messages.attended[how](count)];
@@ -73,7 +75,11 @@ export const describeAttendance = (
     return count === 0 ? [] : [messages.participation[presence](count)];
   });
   return [
-    messages.attendance(members.length, results.at(0)?.mayVote ?? members.length),
+    messages.attendance(
+      members.length,
+      results.at(0)?.mayVote ?? members.length,
+      describeRecusalGround(session, session.candidates, "vi"),
+    ),
     ...(attendees.length === 0 ? [] : [messages.attendees(attendees.join("; "))]),
     messages.turnout(ballots.join("; ")),
   ];

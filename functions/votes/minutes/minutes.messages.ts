@@ -59,10 +59,10 @@ export const minutesMessages = {
     leader: "Cụm trưởng",
     voter: "Thành viên",
   },
-  attendance: (members: number, mayVote: number) =>
+  attendance: (members: number, mayVote: number, ground: string) =>
     members === mayVote
       ? `Tổng số thành viên: ${pad(members)}, tất cả được bỏ phiếu.`
-      : `Tổng số thành viên: ${pad(members)}; được bỏ phiếu: ${pad(mayVote)}; còn lại cùng đơn vị hoặc cùng tỉnh với mọi đối tượng, nên không bỏ phiếu.`,
+      : `Tổng số thành viên: ${pad(members)}; được bỏ phiếu: ${pad(mayVote)}; còn lại ${ground} với mọi đối tượng, nên không bỏ phiếu.`,
   participation: {
     link: (count: number) => `bỏ phiếu kín: ${pad(count)}`,
     written: (count: number) => `gửi ý kiến bằng văn bản: ${pad(count)}`,
@@ -79,9 +79,9 @@ export const minutesMessages = {
   turnout: (parts: string) => `Số thành viên ${parts}.`,
   opinions: (summary: string) => `Ý kiến bằng văn bản: ${summary}.`,
   absentees: (names: string) => `Không bỏ phiếu ở vòng này: ${names}.`,
-  quorum: (present: number, mayVote: number, quorum: number, share: string) =>
+  quorum: (present: number, mayVote: number, quorum: number, share: string, ground: string) =>
     mayVote === 0
-      ? "Không thành viên nào được bỏ phiếu, vì mọi thành viên đều cùng đơn vị hoặc cùng tỉnh với các đối tượng trong danh sách"
+      ? `Không thành viên nào được bỏ phiếu, vì mọi thành viên đều ${ground} với các đối tượng trong danh sách`
       : `Có ${pad(present)}/${pad(mayVote)} thành viên có quyền bỏ phiếu đã bỏ phiếu; yêu cầu ít nhất ${pad(quorum)} thành viên${share}`,
   quorumShare: (parts: number, of: number) =>
     ` (${of === 100 ? `${parts}%` : `${parts}/${of}`} tổng số)`,

@@ -41,7 +41,7 @@ export const opinionMessages = defineMessages({
     scanFirst: "Gửi bản quét trước, rồi nhập ý kiến ở đây.",
     opinion: (name: string) => `Ý kiến về ${name}`,
     recused:
-      "Không bỏ phiếu cho đối tượng này, vì cùng đơn vị hoặc cùng tỉnh. Ý kiến trên giấy về đối tượng này không được nhập.",
+      "Không bỏ phiếu cho đối tượng này, vì có liên quan. Ý kiến trên giấy về đối tượng này không được nhập.",
     record: { enters: "Ghi ý kiến và báo thành viên", compares: "Gửi kết quả đối chiếu" },
     back: "Về danh sách ý kiến bằng văn bản",
     backToSession: "Về phiên",
@@ -82,6 +82,7 @@ export const opinionMessages = defineMessages({
     notOfferedNext: "Các ý kiến hợp lệ còn giữ ở dưới. Xin kiểm tra rồi gửi lại.",
     scanMissing: "Bản quét không còn là bản đã xem; xin xem lại bản quét rồi gửi lại",
     own: {
+      recused: "Ông/bà không bỏ phiếu cho đối tượng này, vì có liên quan.",
       title: "Ý kiến bằng văn bản được nhập cho ông/bà",
       lead: "Xin so với điều ông/bà đã ghi trên giấy.",
       enteredBy: "Người nhập",
@@ -144,7 +145,7 @@ export const opinionMessages = defineMessages({
     scanFirst: "Upload the scan first, then enter the answers here.",
     opinion: (name: string) => `Answer for ${name}`,
     recused:
-      "The member does not vote on this nominee (same unit or province). Any answer in the document is not entered.",
+      "The member does not vote on this nominee, being connected with it. Any answer in the document is not entered.",
     record: { enters: "Save and notify the member", compares: "Submit my reading" },
     back: "Back to the written opinions",
     backToSession: "Back to the session",
@@ -188,6 +189,7 @@ export const opinionMessages = defineMessages({
     scanMissing:
       "The scan has changed since you opened this page. Please look at it and submit again",
     own: {
+      recused: "You do not vote on this nominee, because you are connected with it.",
       title: "The written opinion that was entered for you",
       lead: "Please compare it with what you wrote.",
       enteredBy: "Entered by",

@@ -44,7 +44,7 @@ export const OwnOpinionPage = (props: Props) => {
   const formatAnswer = (id: string) => {
     if (withdrawn.has(id)) return ballotMessages[language].withdrawn;
     const answer = reading.answers.find(({ nominationId }) => nominationId === id);
-    if (!answer) return ballotMessages[language].recused;
+    if (!answer) return own.recused;
     const choice = choices[answer.choice];
     return answer.choice === "return" ? `${choice}: ${answer.reason}` : choice;
   };

@@ -31,7 +31,7 @@ const messages = {
     invitation: (member: string, body: string) =>
       `${member} không dự được và cử ông/bà bỏ phiếu thay trong phiên của ${body}. Ông/bà trả lời cho từng tập thể, cá nhân trong danh sách; đây là lá phiếu của thành viên đó, không phải lá phiếu thêm.`,
     recused: (names: string) =>
-      `Ông/bà không bỏ phiếu cho: ${names}, vì cùng đơn vị hoặc cùng tỉnh với ông/bà hoặc với thành viên đã cử ông/bà.`,
+      `Ông/bà không bỏ phiếu cho: ${names}, vì có liên quan đến ông/bà hoặc đến thành viên đã cử ông/bà.`,
     secret:
       "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong: không ai biết ông/bà đã chọn gì. Biên bản ghi ai thay ai, không ghi ông/bà chọn gì.",
     absenceNote:

@@ -11,11 +11,11 @@ export const seatMessages = defineMessages({
       "is-deputy":
         "Người nhận đang được một thành viên khác cử bỏ phiếu thay, mà mỗi người chỉ bỏ một lá phiếu; vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
       "not-asked":
-        "Vị trí này không bỏ phiếu trong vòng này, vì khi chốt danh sách đã cùng đơn vị hoặc cùng tỉnh với mọi đối tượng.",
+        "Vị trí này không bỏ phiếu trong vòng này, vì khi chốt danh sách đã có liên quan đến mọi đối tượng.",
       "may-judge-nobody":
-        "Người nhận cùng đơn vị hoặc cùng tỉnh với mọi đối tượng của vòng này, nên vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
+        "Người nhận có liên quan đến mọi đối tượng của vòng này, nên vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
       "not-secret":
-        "Người nhận cùng đơn vị hoặc cùng tỉnh với một đối tượng mà nếu bớt thêm một người bỏ phiếu thì phiếu không còn kín; vì vậy vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
+        "Người nhận có liên quan đến một đối tượng mà nếu bớt thêm một người bỏ phiếu thì phiếu không còn kín; vì vậy vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
       "one-hand":
         "Một người đã chuyển gần một nửa số vị trí của phiên này. Để không cá nhân nào chi phối được kết quả bỏ phiếu, vị trí vừa nhận chỉ bỏ phiếu từ phiên sau.",
     },
@@ -34,11 +34,11 @@ export const seatMessages = defineMessages({
       "is-deputy":
         "The new holder is another member's deputy and cannot vote twice, so this seat casts no further ballot in this round.",
       "not-asked":
-        "This seat does not vote in this round, because when the list was fixed it was from the same unit or province as every nominee.",
+        "This seat does not vote in this round, because when the list was fixed it was connected with every nominee.",
       "may-judge-nobody":
-        "The new holder is from the same unit or province as every nominee in this round, so this seat casts no further ballot in this round.",
+        "The new holder is connected with every nominee in this round, so this seat casts no further ballot in this round.",
       "not-secret":
-        "The new holder is from the same unit or province as a nominee, who would be left with too few voters to keep the vote secret. This seat therefore casts no further ballot in this round.",
+        "The new holder is connected with a nominee, who would be left with too few voters to keep the vote secret. This seat therefore casts no further ballot in this round.",
       "one-hand":
         "One person has handed over nearly half of the seats in this session. To prevent anyone from deciding a vote alone, this seat votes only from the next session.",
     },

@@ -89,7 +89,7 @@ export const sessionMessages = defineMessages({
       neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
       quorum: (present: number, mayVote: number, quorum: number) =>
         mayVote === 0
-          ? "Không thành viên nào được bỏ phiếu, vì mọi thành viên đều cùng đơn vị hoặc cùng tỉnh với các đối tượng trong danh sách."
+          ? "Không thành viên nào được bỏ phiếu, vì mọi thành viên đều có liên quan đến các đối tượng trong danh sách."
           : `${present} trên ${mayVote} thành viên được bỏ phiếu đã bỏ phiếu; cần ít nhất ${quorum}.`,
       quorate: "Phiên đủ số thành viên theo quy định.",
       inquorate:
@@ -191,7 +191,7 @@ export const sessionMessages = defineMessages({
       neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
       quorum: (present: number, mayVote: number, quorum: number) =>
         mayVote === 0
-          ? "No member may vote, because each is from the same unit or province as every nominee on the list."
+          ? "No member may vote, because each is connected with every nominee on the list."
           : `${present} of ${mayVote} eligible ${mayVote === 1 ? "member" : "members"} voted; at least ${quorum} ${quorum === 1 ? "was" : "were"} needed.`,
       quorate: "There was a quorum.",
       inquorate:

@@ -85,7 +85,7 @@ export const voteMessages = defineMessages({
       "ballots-damaged": () =>
         "Có phiếu trong hòm bị thay, bị thêm hoặc bị mất, nên không quyết định gì và hồ sơ được giữ lại cho phiên sau.",
       "nobody-may-vote": () =>
-        "Mọi thành viên đều cùng đơn vị hoặc cùng tỉnh với đối tượng này, không ai được bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
+        "Mọi thành viên đều có liên quan đến đối tượng này, không ai được bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
       frozen: () =>
         "Hồ sơ đang tạm dừng xét khi kiểm phiếu hoặc công bố, nên chưa quyết định gì và được giữ lại cho phiên sau.",
       withdrawn: () => "Hồ sơ đã được rút trước khi có kết quả.",
@@ -156,7 +156,7 @@ export const voteMessages = defineMessages({
       "ballots-damaged": () =>
         "Ballots in the box were replaced, added or removed, so nothing was decided. The nomination is kept for a later session.",
       "nobody-may-vote": () =>
-        "Every member is from the same unit or province as this nominee, so no one may vote. The nomination is kept for a later session.",
+        "Every member is connected with this nominee, so no one may vote. The nomination is kept for a later session.",
       frozen: () =>
         "The nomination was on hold when the votes were counted or the results announced, so nothing was decided. It is kept for a later session.",
       withdrawn: () => "The nomination was withdrawn before the result.",

@@ -5,7 +5,7 @@ export const chairMessages = defineMessages({
   vi: {
     title: "Quyết định khi bằng phiếu",
     lead: (body: string, places: number) =>
-      `${body} đã bỏ phiếu ${places === 1 ? "mà vẫn còn một suất" : `mà vẫn còn ${places} suất`} cho các đối tượng bằng nhau dưới đây. Ông/bà quyết định với tư cách chủ tọa, hoặc thay chủ tọa khi chủ tọa cùng đơn vị, cùng tỉnh với một đối tượng.`,
+      `${body} đã bỏ phiếu ${places === 1 ? "mà vẫn còn một suất" : `mà vẫn còn ${places} suất`} cho các đối tượng bằng nhau dưới đây. Ông/bà quyết định với tư cách chủ tọa, hoặc thay chủ tọa khi chủ tọa có liên quan đến một đối tượng.`,
     rounds: "Kết quả các vòng",
     columns: {
       name: "Đối tượng",
@@ -45,7 +45,7 @@ export const chairMessages = defineMessages({
   en: {
     title: "Break the tie",
     lead: (body: string, places: number) =>
-      `${body} has voted, and ${places === 1 ? "one place is" : `${places} places are`} left for the tied nominees below. You decide as the chair, or in the chair's place if the chair is from the same unit or province as a nominee.`,
+      `${body} has voted, and ${places === 1 ? "one place is" : `${places} places are`} left for the tied nominees below. You decide as the chair, or in the chair's place if the chair is connected with a nominee.`,
     rounds: "Results of the rounds",
     columns: {
       name: "Nominee",

@@ -92,10 +92,10 @@ describe("edge-case outcomes", () => {
     expect([outcomes, vi, en]).toEqual([
       ["waiting"],
       [
-        "Mọi thành viên đều cùng đơn vị hoặc cùng tỉnh với đối tượng này, không ai được bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
+        "Mọi thành viên đều có liên quan đến đối tượng này, không ai được bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
       ],
       [
-        "Every member is from the same unit or province as this nominee, so no one may vote. The nomination is kept for a later session.",
+        "Every member is connected with this nominee, so no one may vote. The nomination is kept for a later session.",
       ],
     ]);
     expect(quorum.join(" ")).toMatch(
@@ -118,8 +118,8 @@ describe("edge-case outcomes", () => {
       openingMessages[language].why["not-secret"](1, sessionRules.minVotersForSecrecy),
     );
     expect(sentences).toEqual([
-      "Sau khi trừ người cùng đơn vị, cùng tỉnh, chỉ còn 1 người bỏ phiếu; cần ít nhất 3 để phiếu được kín.",
-      "Excluding those from the same unit or province, only one member may vote. A secret vote needs at least 3.",
+      "Sau khi trừ người có liên quan đến đối tượng, chỉ còn 1 người bỏ phiếu; cần ít nhất 3 để phiếu được kín.",
+      "Excluding those connected with the nominee, only one member may vote. A secret vote needs at least 3.",
     ]);
     // An older session with one member is still counted, and described in the singular.
     const { outcomes, quorum } = describeOutcome(

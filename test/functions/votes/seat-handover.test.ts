@@ -245,7 +245,7 @@ describe("a seat whose successor is not eligible to vote", () => {
       "is recused from every nominee",
       "ca@hai.example",
       "dak-nong",
-      "với mọi đối tượng của vòng này",
+      "đến mọi đối tượng của vòng này",
     ],
   ])(
     "does not transfer the vote, and explains why, when the successor %s",

@@ -1,5 +1,6 @@
 import { DossierFile } from "../../../../schemas/files/dossier.ts";
 import { BlocMeeting } from "../../../../schemas/votes/bloc-meeting.ts";
+import { SignedMinutes } from "../../../../schemas/votes/signed-minutes.ts";
 import type { SessionStore } from "../../../ports/votes/sessions.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { BodySessionsRow } from "../session-items.ts";
@@ -12,12 +13,26 @@ const fileKey = (id: string, fileId: string): ItemKey => ({
   ...meetingKey(id),
   SK: `FILE#${fileId}`,
 });
+const signedMinutesKey = (id: string): ItemKey => ({ ...meetingKey(id), SK: "SIGNED-MINUTES" });
+const buildFileWrites = (id: string, files: readonly DossierFile[]): TableWrite[] =>
+  files.map((file) => ({ put: { ...fileKey(id, file.id), ...file } }));
 const seasonPartition = (seasonId: string): string => `BLOC-MEETINGS#${seasonId}`;
 
-/** Creates the session store's methods for blocs' meetings. Each shares a partition with its files. */
+/**
+ * Creates the session store's methods for blocs' meetings and for sessions' signed minutes. Each
+ * shares a partition with its files.
+ */
 export const createMeetingMethods = (
   table: WorkTable,
-): Pick<SessionStore, "findMeeting" | "listMeetingFiles" | "listMeetings" | "saveMeeting"> => ({
+): Pick<
+  SessionStore,
+  | "findMeeting"
+  | "findSignedMinutes"
+  | "saveSignedMinutes"
+  | "listMeetingFiles"
+  | "listMeetings"
+  | "saveMeeting"
+> => ({
   findMeeting: (id) => table.get(BlocMeeting, meetingKey(id)),
   listMeetings: (seasonId) =>
     table.queryTracked(BlocMeeting, { index: "byPlace", partition: seasonPartition(seasonId) }),
@@ -26,6 +41,20 @@ export const createMeetingMethods = (
     const files = await table.queryAll(DossierFile, { partition, prefix });
     return files.toSorted((a, b) => a.receivedAt.localeCompare(b.receivedAt));
   },
+  findSignedMinutes: async (sessionId) =>
+    (await table.get(SignedMinutes, signedMinutesKey(sessionId))) ?? {
+      sessionId,
+      pages: 0,
+      version: 0,
+    },
+  saveSignedMinutes: ({ sessionId, pages, version }, files) =>
+    table.write([
+      {
+        put: { ...signedMinutesKey(sessionId), sessionId, pages, version: version + 1 },
+        when: version === 0 ? "absent" : { version },
+      },
+      ...buildFileWrites(sessionId, files),
+    ]),
   saveMeeting: async (meeting, { files = [], opened } = {}) => {
     const { id, seasonId, date, version } = meeting;
     const saved = { ...meeting, version: version + 1 };
@@ -39,7 +68,7 @@ export const createMeetingMethods = (
         },
         when: version === 0 ? "absent" : { version },
       },
-      ...files.map((file) => ({ put: { ...fileKey(id, file.id), ...file } })),
+      ...buildFileWrites(id, files),
       ...(opened ? [await buildOpeningWrite(table, meeting, opened.openings)] : []),
       ...(opened?.clusterYear ? [buildClusterYearWrite(opened.clusterYear, seasonId)] : []),
     ]);

@@ -9,6 +9,9 @@ export const answerMessages = defineMessages({
     bundle: "Bộ hồ sơ",
     bundleLead:
       "Tệp ZIP gồm tờ trình, biên bản và hồ sơ của từng tập thể, cá nhân. Bộ hồ sơ lớn được chia thành nhiều phần.",
+    unsignedTitle: "Chưa có biên bản đã ký của khối",
+    unsigned:
+      "Khối trưởng hoặc ông/bà cần gửi bản đã ký trước khi đóng gói. Nếu không, bộ hồ sơ chỉ có biên bản chưa ký, và không đóng gói lại được.",
     pack: "Đóng gói bộ hồ sơ",
     packNext: (part: number) => `Đóng gói phần ${part}`,
     part: (part: number) => `Bộ hồ sơ, phần ${part} (ZIP)`,
@@ -79,6 +82,9 @@ export const answerMessages = defineMessages({
     bundle: "Bundle",
     bundleLead:
       "A ZIP file with the submission, the minutes and every dossier. A large bundle comes in parts.",
+    unsignedTitle: "A bloc’s signed minutes are missing",
+    unsigned:
+      "The bloc’s leader or you should upload them before the bundle is packed. Otherwise it has only the unsigned minutes, and cannot be packed again.",
     pack: "Pack the bundle",
     packNext: (part) => `Pack part ${part}`,
     part: (part) => `Bundle, part ${part} (ZIP)`,

@@ -17,6 +17,7 @@ import { htmlReply, type Reply, seeOther } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
 import { getUploadStatus, uploadReturnQuery } from "../../documents/files.rules.ts";
+import { loadUnsignedBallots } from "../draw/load-bloc-rankings.ts";
 import type { SenderRequest, SenderSeat } from "../sender.ts";
 import { answerForm, hasSameNumber, listOutcomes, type Outcome } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
@@ -34,7 +35,7 @@ type Settled = {
  * Any POST also finishes an interrupted recording.
  */
 export async function followSubmission(
-  deps: AnswerDeps & Pick<Deps, "files">,
+  deps: AnswerDeps & Pick<Deps, "files" | "sessions">,
   { pageContext, method, query, form: posted }: SenderRequest,
   { submission, files, seat }: Settled,
 ): Promise<Reply> {
@@ -53,7 +54,8 @@ export async function followSubmission(
     };
     const grants = answers.flatMap((answer) => listGrantedEntries(submission, answer));
     const voided = (await deps.earlierAwards.findMany(grants)).filter(isVoided);
-    const props = { submission, files, answers, parts, answering, voided };
+    const unsignedBallots = parts.length === 0 ? await loadUnsignedBallots(deps, submission) : [];
+    const props = { submission, files, answers, parts, answering, voided, unsignedBallots };
     return htmlReply(pageContext, SettledSubmissionPage, props, status);
   };
   const definition = () =>

@@ -30,6 +30,7 @@ import {
   titleOf,
   Uploads,
 } from "../submission.page.tsx";
+import { UnsignedMinutes, type UnsignedMinutesProps } from "../unsigned-minutes.page.tsx";
 import { type answerForm, entryKey, otherAwardField } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 
@@ -41,6 +42,7 @@ export type AnswerFormProps = {
 };
 
 type Props = SubmissionProps & {
+  readonly unsignedBallots: UnsignedMinutesProps["unsignedBallots"];
   readonly answers: readonly SubmissionAnswer[];
   readonly parts: readonly BundlePart[];
   /** The awards of its answers that were refused or withdrawn since. */
@@ -132,7 +134,7 @@ const StateNotice = ({ submission, answers }: Props) => {
   );
 };
 
-const Bundle = ({ submission: { id }, parts }: Props) => {
+const Bundle = ({ submission: { id }, parts, unsignedBallots }: Props) => {
   const pageContext = usePageContext();
   const messages = answerMessages[pageContext.language];
   const path = pagePathname(pageContext);
@@ -142,6 +144,7 @@ const Bundle = ({ submission: { id }, parts }: Props) => {
     <section aria-labelledby="bundle">
       <h2 id="bundle">{messages.bundle}</h2>
       <p>{messages.bundleLead}</p>
+      <UnsignedMinutes unsignedBallots={unsignedBallots} />
       {last && (
         <FileList>
           {parts.map(({ number, size }) => (

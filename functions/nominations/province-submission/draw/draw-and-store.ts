@@ -20,7 +20,7 @@ import { citeSubmission } from "../province-submission.rules.ts";
 import { loadAwardsByUnit } from "../../eligibility/past-awards.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";
-import { loadBlocRankings } from "./load-bloc-rankings.ts";
+import { listBallots, loadBlocRankings } from "./load-bloc-rankings.ts";
 import { markRepeatedNames } from "./repeated-names.rules.ts";
 import {
   buildSubmissionDocument,
@@ -139,6 +139,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
           ),
         }
       : { drawn: await storePdf("to-trinh", await deps.drawSubmission(document)) };
+  const ballots = listBallots([...rankings.values()]);
   const source = listText !== undefined && {
     listSource: await store("list", new TextEncoder().encode(listText), "text/plain"),
   };
@@ -156,6 +157,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
       signer,
       ...(statute !== undefined && { statute }),
       entries,
+      ...(ballots.length > 0 && { ballots }),
       contentHash,
       ...files,
       ...source,

@@ -1,6 +1,7 @@
 import type { Id } from "../../../../schemas/primitives.ts";
 import type { Season } from "../../../../schemas/registry/registry.ts";
 import { sessionEndTime } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
@@ -28,6 +29,24 @@ export async function loadBlocRankings(
     });
   });
   return new Map(rankings.flat());
+}
+
+type Ballots = NonNullable<ProvinceSubmission["ballots"]>;
+
+export const listBallots = (rankings: readonly BlocRanking[]): Ballots =>
+  [...new Map(rankings.map(({ voteId, bloc }) => [voteId, bloc]))]
+    .filter(([id]) => id.startsWith("s-"))
+    .map(([sessionId, bloc]) => ({ sessionId, bloc }));
+
+/** Loads the ballots of a submission whose signed minutes are not uploaded. A meeting always has them. */
+export async function loadUnsignedBallots(
+  { sessions }: Pick<Deps, "sessions">,
+  { ballots = [] }: Pick<ProvinceSubmission, "ballots">,
+): Promise<Ballots> {
+  const minutes = await Promise.all(
+    ballots.map(({ sessionId }) => sessions.findSignedMinutes(sessionId)),
+  );
+  return ballots.filter((_, index) => minutes[index]?.pages === 0);
 }
 
 async function loadVote(

@@ -22,7 +22,7 @@ export const deputyMessages = defineMessages({
     recused: "Không bỏ phiếu cho",
     recusedNone: "Không có đối tượng nào",
     recusedWhy:
-      "Người thay không bỏ phiếu cho đối tượng cùng đơn vị hoặc cùng tỉnh với ông/bà, hoặc với chính người thay.",
+      "Người thay không bỏ phiếu cho đối tượng có liên quan đến ông/bà, hoặc đến chính người thay.",
     both: "Cả hai người nhận thư báo. Biên bản ghi ai thay ai; không ai biết người thay chọn gì.",
     secondRound: "Nếu có vòng hai, người này tiếp tục bỏ phiếu thay ông/bà.",
     until: "Khi người thay chưa bỏ phiếu, ông/bà có thể tự bỏ phiếu trở lại.",
@@ -47,7 +47,7 @@ export const deputyMessages = defineMessages({
       "is-deputy":
         "Người này đã bỏ phiếu thay một thành viên khác; mỗi người chỉ thay được một người",
       "may-judge-nobody":
-        "Người này cùng đơn vị hoặc cùng tỉnh với mọi đối tượng trong danh sách; xin cử người khác",
+        "Người này có liên quan đến mọi đối tượng trong danh sách; xin cử người khác",
       "not-secret":
         "Nếu cử người này, có đối tượng còn quá ít người bỏ phiếu nên phiếu không còn kín; xin cử người khác",
     },
@@ -71,7 +71,7 @@ export const deputyMessages = defineMessages({
     recused: "Does not vote on",
     recusedNone: "None",
     recusedWhy:
-      "The deputy does not vote on nominees from your unit or province, or from their own.",
+      "The deputy does not vote on nominees who are connected with you or with the deputy.",
     both: "You will both receive an email. The minutes record who stood in for whom, but no one can see what the deputy chose.",
     secondRound: "If there is a second round, this person continues to vote for you.",
     until: "Until the deputy has voted, you can withdraw them and vote yourself.",
@@ -93,8 +93,7 @@ export const deputyMessages = defineMessages({
         "This person already votes in this session and cannot vote twice. Name someone else",
       "not-registered": "This address is not registered at your organisation",
       "is-deputy": "This person is already another member’s deputy and cannot vote twice",
-      "may-judge-nobody":
-        "This person is from the same unit or province as every nominee. Name someone else",
+      "may-judge-nobody": "This person is connected with every nominee. Name someone else",
       "not-secret":
         "With this person as deputy, too few members could vote on a nominee to keep the vote secret. Name someone else",
     },

@@ -20,8 +20,12 @@ export const receiptMessages = defineMessages({
     unknownTitle: "Không có lá phiếu nào mang mã này trong phiên này",
     unknown:
       "Có thể một ký tự đã nhập sai, hoặc mã là của phiên khác. Mã đã nhập còn giữ ở dưới; không có gì thay đổi.",
-    unknownNext:
-      "Xin so lại với thư biên nhận. Nếu mã đúng mà vẫn không thấy, xin báo Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    contact: {
+      national: "Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam",
+      bloc: "Liên minh HTX tỉnh",
+    },
+    unknownNext: (contact: string) =>
+      `Xin so lại với thư biên nhận. Nếu mã đúng mà vẫn không thấy, xin báo ${contact}.`,
     waitingTitle: "Lá phiếu của ông/bà đang ở trong hòm",
     waiting: "Phiếu còn niêm phong. Trước khi đóng phiên, không ai biết phiếu ghi gì.",
     waitingNext: (closes: string) =>
@@ -32,19 +36,19 @@ export const receiptMessages = defineMessages({
       "Ông/bà không cần làm gì. Nếu bình xét lại, ông/bà sẽ nhận thư mời và mã biên nhận mới.",
     missingTitle: "Lá phiếu có trong hòm nhưng không có trong kết quả đã công bố",
     missing: "Đây là sự cố cần được kiểm tra. Phiếu gốc còn được giữ, nên có thể kiểm phiếu lại.",
-    missingNext:
-      "Xin giữ mã biên nhận và báo ngay Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    missingNext: (contact: string) => `Xin giữ mã biên nhận và báo ngay ${contact}.`,
     countedTitle: "Lá phiếu của ông/bà đã được đếm",
     counted: "Dưới đây là từng ý kiến đã công bố dưới mã riêng của lá phiếu này.",
-    countedNext:
-      "Xin so với điều ông/bà đã chọn. Nếu có dòng nào khác, xin giữ mã và báo ngay Ban Tổ chức cán bộ; phiếu gốc còn được giữ để kiểm lại.",
+    countedNext: (contact: string) =>
+      `Xin so với điều ông/bà đã chọn. Nếu có dòng nào khác, xin giữ mã và báo ngay ${contact}; phiếu gốc còn được giữ để kiểm lại.`,
     votes: "Lá phiếu này",
     columns: {
       name: "Đối tượng",
       choice: "Ý kiến đã đếm",
       code: "Mã trong danh sách",
     },
-    noVote: "Không bỏ phiếu (cùng đơn vị hoặc cùng tỉnh)",
+    noVote: (why: string) => `Không bỏ phiếu (${why})`,
+    withdrawn: "đã rút hồ sơ",
     noCode: "–",
     results: "Kết quả",
     resultOf: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
@@ -77,8 +81,12 @@ export const receiptMessages = defineMessages({
     unknownTitle: "No ballot in this session has this receipt",
     unknown:
       "The receipt may be mistyped or belong to another session. What you entered is shown below. Nothing has changed.",
-    unknownNext:
-      "Please compare it with the email. If it is correct, contact the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    contact: {
+      national: "the Organisation and Personnel Board of the Vietnam Cooperative Alliance",
+      bloc: "the provincial alliance",
+    },
+    unknownNext: (contact) =>
+      `Please compare it with the email. If it is correct, contact ${contact}.`,
     waitingTitle: "Your ballot is in the box",
     waiting: "It is still sealed. No one can read it before the session closes.",
     waitingNext: (closes: string) =>
@@ -89,15 +97,15 @@ export const receiptMessages = defineMessages({
       "You do not need to do anything. If there is another vote, you will get a new invitation and a new receipt.",
     missingTitle: "The ballot is in the box but not in the published result",
     missing: "This should never happen. The ballot is still stored, so it can be recounted.",
-    missingNext:
-      "Please keep the receipt and contact the Organisation and Personnel Board of the Vietnam Cooperative Alliance immediately.",
+    missingNext: (contact) => `Please keep the receipt and contact ${contact} immediately.`,
     countedTitle: "Your ballot was counted",
     counted: "These are the votes published under this ballot's codes.",
-    countedNext:
-      "Please compare them with what you chose. If any differ, keep the receipt and contact the Organisation and Personnel Board immediately. The ballot is still stored and can be recounted.",
+    countedNext: (contact) =>
+      `Please compare them with what you chose. If any differ, keep the receipt and contact ${contact} immediately. The ballot is still stored and can be recounted.`,
     votes: "This ballot",
     columns: { name: "Nominee", choice: "Counted as", code: "Code in the list" },
-    noVote: "No vote (same unit or province)",
+    noVote: (why) => `No vote (${why})`,
+    withdrawn: "withdrawn",
     noCode: "–",
     results: "Result",
     resultOf: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,

@@ -14,6 +14,8 @@ import { type StateOf, defineForm } from "../../../platform/forms/form.rules.ts"
 import type { PageContext } from "../../../platform/pure/page-context.ts";
 import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
 import { voteMessages } from "../../session/votes.messages.ts";
+import { withdrawnIds } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { describeRecusalGround } from "../../session/recusal.messages.ts";
 import { type ReceiptStatus, parseReceipt, parseSessionId } from "./receipts.rules.ts";
 import { receiptMessages } from "./receipts.messages.ts";
 
@@ -65,7 +67,7 @@ export const ReceiptFormPage = ({ session, form, unknown }: Props) => {
       {unknown === true && (
         <Notice kind="problem" title={messages.unknownTitle}>
           <p>{messages.unknown}</p>
-          <p>{messages.unknownNext}</p>
+          <p>{messages.unknownNext(nameContact(session, language))}</p>
         </Notice>
       )}
       <PageHead title={messages.title} lead={messages.lead} />
@@ -119,7 +121,7 @@ export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) =
       </Notice>
       {result.status === "counted" && (
         <>
-          <CountedVotesTable result={result} />
+          <CountedVotesTable session={session} result={result} />
           <PublishedVoteLists
             session={session}
             ownCodes={new Set(result.votes.map(({ code }) => code))}
@@ -134,13 +136,24 @@ export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) =
 };
 
 const CountedVotesTable = ({
+  session,
   result,
 }: {
+  readonly session: Session;
   readonly result: Extract<KnownReceiptStatus, { readonly status: "counted" }>;
 }) => {
   const { language } = usePageContext();
   const messages = receiptMessages[language];
   const { choices } = voteMessages[language];
+  const withdrawn = withdrawnIds(session, result.round);
+  const explainNoVote = (id: string) =>
+    withdrawn.has(id)
+      ? messages.withdrawn
+      : describeRecusalGround(
+          session,
+          session.candidates.filter(({ nominationId }) => nominationId === id),
+          language,
+        );
   return (
     <DataTable
       caption={messages.votes}
@@ -149,24 +162,32 @@ const CountedVotesTable = ({
         { key: "choice", title: messages.columns.choice },
         { key: "code", title: messages.columns.code },
       ]}
-      rows={result.votes.map(({ name, code, choice }) => ({
+      rows={result.votes.map(({ nominationId, name, code, choice }) => ({
         name,
-        choice: choice === undefined ? messages.noVote : <strong>{choices[choice]}</strong>,
+        choice:
+          choice === undefined ? (
+            messages.noVote(explainNoVote(nominationId))
+          ) : (
+            <strong>{choices[choice]}</strong>
+          ),
         code: choice === undefined ? messages.noCode : <code>{code}</code>,
       }))}
     />
   );
 };
 
+const nameContact = (session: SessionSummary | undefined, language: Language): string =>
+  receiptMessages[language].contact[session?.allianceId === undefined ? "national" : "bloc"];
+
 const statusNotice = (
   { language }: PageContext,
-  { closesAt }: Session,
+  session: Session,
   { status }: KnownReceiptStatus,
 ) => {
   const messages = receiptMessages[language];
   switch (status) {
     case "waiting": {
-      const next = messages.waitingNext(formatDateTime(closesAt, language));
+      const next = messages.waitingNext(formatDateTime(session.closesAt, language));
       return { kind: "info", title: messages.waitingTitle, body: messages.waiting, next } as const;
     }
     case "cancelled": {
@@ -174,11 +195,13 @@ const statusNotice = (
       return { kind: "warning", title, body, next } as const;
     }
     case "missing": {
-      const { missingTitle: title, missing: body, missingNext: next } = messages;
+      const { missingTitle: title, missing: body } = messages;
+      const next = messages.missingNext(nameContact(session, language));
       return { kind: "problem", title, body, next } as const;
     }
     case "counted": {
-      const { countedTitle: title, counted: body, countedNext: next } = messages;
+      const { countedTitle: title, counted: body } = messages;
+      const next = messages.countedNext(nameContact(session, language));
       return { kind: "done", title, body, next } as const;
     }
   }

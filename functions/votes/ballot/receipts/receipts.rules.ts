@@ -10,6 +10,7 @@ import type { Session, SessionResult } from "../../../../schemas/votes/session.t
  * none.
  */
 type CountedVote = {
+  readonly nominationId: Id;
   readonly name: string;
   readonly code: string;
   readonly choice: VoteChoice | undefined;
@@ -74,7 +75,12 @@ const findPublishedVotes = (
 ): CountedVote[] =>
   candidates.map(({ name, nominationId, entries }) => {
     const code = codeFor(nominationId);
-    return { name, code, choice: entries.find((entry) => entry.code === code)?.choice };
+    return {
+      nominationId,
+      name,
+      code,
+      choice: entries.find((entry) => entry.code === code)?.choice,
+    };
   });
 
 /**

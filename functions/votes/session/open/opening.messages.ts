@@ -80,7 +80,7 @@ export const openingMessages = defineMessages({
       campaignSince: (day: string) =>
         `Phong trào thi đua của đợt này đã hết hiệu lực ngày ${day}, trước ngày của phiên.`,
       "not-secret": (mayVote: number, least: number) =>
-        `Sau khi trừ người cùng đơn vị, cùng tỉnh, chỉ còn ${mayVote} người bỏ phiếu; cần ít nhất ${least} để phiếu được kín.`,
+        `Sau khi trừ người có liên quan đến đối tượng, chỉ còn ${mayVote} người bỏ phiếu; cần ít nhất ${least} để phiếu được kín.`,
       "out-of-reach": (mayVote: number, needed: number) =>
         `Cần ${needed} phiếu đồng ý mà chỉ ${mayVote} người được bỏ phiếu, nên không thể đạt dù mọi người đồng ý.`,
     },
@@ -92,8 +92,7 @@ export const openingMessages = defineMessages({
       atOnce: "ngay khi gửi thư mời",
       voters: "Người được mời",
       invited: (invited: number) => `${invited} thành viên nhận thư mời với đường dẫn riêng.`,
-      notInvited: (names: string) =>
-        `Không được mời, vì cùng đơn vị hoặc cùng tỉnh với mọi đối tượng: ${names}.`,
+      notInvited: (names: string) => `Không được mời, vì có liên quan đến mọi đối tượng: ${names}.`,
       recusedFrom: (names: string) => `Không bỏ phiếu cho: ${names}`,
       fromAll: "Bỏ phiếu cho mọi đối tượng",
       quorum: (quorum: number, mayVote: number) =>
@@ -227,7 +226,7 @@ export const openingMessages = defineMessages({
       campaignSince: (day: string) =>
         `This season’s campaign ended on ${day}, before the day of the session.`,
       "not-secret": (mayVote: number, least: number) =>
-        `Excluding those from the same unit or province, ${mayVote === 1 ? "only one member" : `${mayVote} members`} may vote. A secret vote needs at least ${least}.`,
+        `Excluding those connected with the nominee, ${mayVote === 1 ? "only one member" : `${mayVote} members`} may vote. A secret vote needs at least ${least}.`,
       "out-of-reach": (mayVote: number, needed: number) =>
         `It needs ${needed} votes in favour, but only ${mayVote} may vote, so it cannot pass even if everyone agrees.`,
     },
@@ -241,7 +240,7 @@ export const openingMessages = defineMessages({
       invited: (invited: number) =>
         `${invited} members will each receive an email with their own link.`,
       notInvited: (names: string) =>
-        `Not invited, because they are from the same unit or province as every nominee: ${names}.`,
+        `Not invited, because they are connected with every nominee: ${names}.`,
       recusedFrom: (names: string) => `Does not vote on: ${names}`,
       fromAll: "Votes on every nominee",
       quorum: (quorum: number, mayVote: number) =>

@@ -7,6 +7,7 @@ import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.t
 import { sessionRule } from "../applicable-rule.rules.ts";
 import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
 import { receiptMessages } from "../../ballot/receipts/receipts.messages.ts";
+import { signedMinutesMessages } from "../../minutes/signed-minutes.messages.ts";
 import { finalResults, describeResult, resultAward } from "../../results/results.rules.ts";
 import type { PublishedResult } from "../../results/secrecy.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
@@ -23,7 +24,10 @@ type Props = { readonly session: Session };
  * Renders an announced session's result: the counts, the explanation of each outcome and the
  * published votes.
  */
-export const SessionResultSection = ({ session }: Props) => {
+export const SessionResultSection = ({
+  session,
+  mayManage,
+}: Props & { readonly mayManage: boolean }) => {
   const { language } = usePageContext();
   const messages = sessionMessages[language].show;
   const results = finalResults(session);
@@ -44,6 +48,11 @@ export const SessionResultSection = ({ session }: Props) => {
       <p>
         <a href={routes.sessionMinutesPdf(session.id)}>{messages.minutes}</a>
       </p>
+      {mayManage && (
+        <p>
+          <a href={routes.sessionMinutes(session.id)}>{signedMinutesMessages[language].title}</a>
+        </p>
+      )}
       {session.results.map(({ round, present, mayVote, quorum, quorate }) => (
         <p>
           {session.results.length > 1 && `${messages.round} ${round}: `}

@@ -157,7 +157,7 @@ export const SessionPage = (props: Props) => {
         />
       )}
       {session.state === "announced" ? (
-        <SessionResultSection session={session} />
+        <SessionResultSection session={session} mayManage={props.mayManage === true} />
       ) : (
         <DataTable
           caption={show.list}

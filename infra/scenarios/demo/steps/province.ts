@@ -82,15 +82,16 @@ export async function recordMeeting(
 
 type Proposal = Readonly<Record<"alliance" | "season" | "signer", string>> & {
   readonly dossiers: number;
+  readonly number?: string;
 };
 
 /** Draws and sends the proposal once all its dossiers wait for it, and returns its URL. */
 export async function sendProposal(
   sender: SimulatedBrowser,
-  { alliance, season, signer, dossiers }: Proposal,
+  { alliance, season, signer, dossiers, number = "01" }: Proposal,
 ): Promise<string> {
   const path = `/submissions?alliance=${alliance}&season=${season}&kind=proposal`;
-  const drawn = await drawSubmission(sender, path, { number: "01", signer, dossiers });
+  const drawn = await drawSubmission(sender, path, { number, signer, dossiers });
   return (await sendAsScan(sender, expectAccepted(drawn))).url;
 }
 

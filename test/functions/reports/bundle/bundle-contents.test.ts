@@ -1,23 +1,86 @@
-import { expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { loadUploadDestination } from "../../../../functions/nominations/documents/upload-destination.ts";
+import { loadUnsignedBallots } from "../../../../functions/nominations/province-submission/draw/load-bloc-rankings.ts";
+import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { listBundleFolders } from "../../../../functions/reports/bundle/bundle-contents.ts";
+import { collectSignedMinutes } from "../../../../functions/votes/minutes/collect-signed-minutes.ts";
+import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
+import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
-import { aBloc, blocFixture, range } from "../../../support/bloc-fixture.ts";
+import { aBloc, blocFixture, type BlocFixture, range } from "../../../support/bloc-fixture.ts";
+import { parsePage } from "../../../support/page-reader.ts";
 
-it("adds the minutes of a bloc's vote once for all its winners", async () => {
-  const deps = await blocFixture({ blocs: [aBloc(1, range(1, 6))], units: 6 });
-  onTestFinished(deps.close);
-  const nominees = [2, 3];
+const nominees = [2, 3];
+let deps: BlocFixture;
+let earlyDestination: unknown;
+beforeAll(async () => {
+  deps = await blocFixture({ blocs: [aBloc(1, range(1, 6))], units: 7 });
   for (const unit of nominees) await deps.nominate(unit, 90 + unit);
   await deps.openVote("lan", nominees);
   for (const unit of range(1, 6)) await deps.cast(unit, nominees, () => true);
+  earlyDestination = await loadDestination();
   await deps.count();
   await deps.announce();
+});
+afterAll(() => deps.close());
 
+const loadDestination = () =>
+  loadUploadDestination(deps, { nominationId: deps.sessionId, slot: "minutes" });
+
+async function listFiles() {
   const entries = nominees.map((unit) => ({ nominationId: anId("n", unit), name: "" }));
   const folders = await listBundleFolders(deps, { entries });
-  const files = (await Promise.all(folders.map((load) => load()))).flat();
-  expect(files.map(({ name }) => name)).toEqual([
-    `bien-ban/bien-ban-khoi-thi-dua-so-1-${deps.sessionId}.pdf`,
+  return (await Promise.all(folders.map((load) => load()))).flat();
+}
+
+const request = (who: string, fields?: Record<string, string>) =>
+  deps.request(who, "/sessions/x/minutes", fields, { id: deps.sessionId });
+
+const files = {
+  createUploadForm: () => Promise.resolve({ url: "/store", fields: {}, maxBytes: 1 }),
+};
+const open = async (who: string, fields?: Record<string, string>) =>
+  parsePage(await collectSignedMinutes({ ...deps, files: files as never }, request(who, fields)));
+
+it("adds the minutes of a bloc's vote once for all its winners", async () => {
+  const bundled = await listFiles();
+  expect(bundled.map(({ name }) => name)).toEqual([
+    `bien-ban/bien-ban-khoi-thi-dua-so-1-${deps.sessionId}-chua-ky.pdf`,
   ]);
-  expect(Buffer.from(await files[0]!.read()).toString("latin1", 0, 5)).toBe("%PDF-");
+  expect(Buffer.from(await bundled[0]!.read()).toString("latin1", 0, 5)).toBe("%PDF-");
+});
+
+it("takes signed minutes only from those who run the bloc, and only after the announcement", async () => {
+  const isOffered = async (who: string) =>
+    parsePage(await showSession(deps, request(who))).text.includes("Ký và gửi biên bản");
+  expect([await isOffered("can-bo-1"), await isOffered("can-bo-2")]).toEqual([true, false]);
+  expect(earlyDestination).toBeUndefined();
+  await expect(open("can-bo-2")).rejects.toThrow(Forbidden);
+  await expect(open("desk")).rejects.toThrow(Forbidden);
+  await expect(open("can-bo-7")).rejects.toThrow(NotFound);
+});
+
+it("has the signed pages instead of the unsigned minutes, for as long as there are any", async () => {
+  const { sessionId } = deps;
+  const session = await deps.sessions.find(sessionId);
+  const ballots = [{ sessionId, bloc: "Khối thi đua số 1" }];
+  const pages = [1, 2].map((page) =>
+    anAcceptedFile(sessionId, "minutes", {
+      id: anId("f", page),
+      name: `trang-${page}.png`,
+      type: "png",
+    }),
+  );
+  const destination = (await loadDestination())!;
+  await Promise.all([...pages, ...pages].map((page) => destination.addFile(page)));
+  expect((await listFiles()).map(({ name }) => name)).toEqual(
+    [1, 2].map((page) => `bien-ban/bien-ban-khoi-thi-dua-so-1-${sessionId}-${page}.png`),
+  );
+  expect((await open("lan")).text).toContain("trang-2.png");
+  expect(await loadUnsignedBallots(deps, { ballots })).toEqual([]);
+  expect(await deps.sessions.find(sessionId)).toEqual(session);
+
+  for (const { id } of pages) await open("can-bo-1", { remove: id });
+  expect((await listFiles())[0]?.name).toContain("chua-ky");
+  expect(await loadUnsignedBallots(deps, { ballots })).toEqual(ballots);
 });

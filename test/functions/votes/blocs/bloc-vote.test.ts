@@ -8,6 +8,7 @@ import { cancelSessionRoute } from "../../../../functions/votes/session/manage/c
 import { resolveVoteRule } from "../../../../functions/votes/session/applicable-rule.rules.ts";
 import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import { showSession as apiSession } from "../../../../functions/api/show-session.ts";
+import { checkReceipt } from "../../../../functions/votes/ballot/receipts/check-receipt.ts";
 import { askChair } from "../../../../functions/votes/tie/ask-chair.ts";
 import { decideTie } from "../../../../functions/votes/tie/decide-tie.ts";
 import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
@@ -36,6 +37,7 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
     organisationId: "lm-kon-tum",
   });
   expect((await deps.openVote("lan", nominees)).status).toBe(303);
+  const receipts = vi.spyOn(deps.ballotEncryptor, "deriveReceipt");
   // A ballot agrees to at most four.
   const refused: Record<number, number[]> = { 6: [5], 7: [5], 8: [5], 9: [4], 10: [3, 5] };
   for (const unit of range(1, 10))
@@ -81,7 +83,16 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
   expect(minutes.result[1]).toContain(
     "Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh cho 02 tập thể: HTX mẫu 03; HTX mẫu 04.",
   );
+  const receipt = String(receipts.mock.results[0]?.value);
+  const checked = parsePage(
+    await checkReceipt(
+      deps,
+      deps.request("can-bo-1", "/receipts", { session: deps.sessionId, receipt }),
+    ),
+  );
+  expect(checked.text).toContain("Không bỏ phiếu (cùng đơn vị)");
   const told = [
+    checked.text,
     JSON.stringify(minutes),
     ...deps.mails.map(({ text }) => text),
     parsePage(await showSession(deps, sessionRequest("can-bo-12"))).text,

@@ -180,7 +180,7 @@ describe("the form that opens a session", () => {
     for (const expectedText of [
       "4 thành viên nhận thư mời",
       "ít nhất 3 trên 4 người được mời bỏ phiếu",
-      "Không được mời, vì cùng đơn vị hoặc cùng tỉnh với mọi đối tượng: An kon-tum.",
+      "Không được mời, vì có liên quan đến mọi đối tượng: An kon-tum.",
       "3/4",
       "Để lại phiên sau theo lựa chọn của ông/bà: HTX gia-lai.",
       "Đạt khi từ 2/3 trở lên đồng ý",

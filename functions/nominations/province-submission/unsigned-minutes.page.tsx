@@ -1,0 +1,24 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
+import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { answerMessages } from "./answers/answers.messages.ts";
+
+export type UnsignedMinutesProps = { readonly unsignedBallots: ProvinceSubmission["ballots"] };
+
+/** Warns of blocs whose minutes would enter the bundle unsigned. */
+export const UnsignedMinutes = ({ unsignedBallots = [] }: UnsignedMinutesProps) => {
+  const messages = answerMessages[usePageContext().language];
+  return unsignedBallots.length === 0 ? null : (
+    <Notice kind="warning" title={messages.unsignedTitle}>
+      <ul>
+        {unsignedBallots.map(({ sessionId, bloc }) => (
+          <li>
+            <a href={routes.sessionMinutes(sessionId)}>{bloc}</a>
+          </li>
+        ))}
+      </ul>
+      <p>{messages.unsigned}</p>
+    </Notice>
+  );
+};

@@ -1,0 +1,55 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import * as providers from "../../adapters/providers.ts";
+import { changeSignedMinutes } from "../../nominations/documents/change-signed-minutes.ts";
+import { currentFiles } from "../../nominations/documents/file-order.rules.ts";
+import { getUploadStatus, uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
+import { loadManagedSession } from "../session/find-session.ts";
+import { SignedMinutesPage } from "./signed-minutes.page.tsx";
+
+const dependencies = [providers.files, providers.publicUrl, providers.registry, providers.sessions];
+
+/**
+ * Shows an announced session's signed minutes to those who run it, with the form that uploads them.
+ * Opens a page (`?file=`) or removes one (`remove`).
+ */
+export async function collectSignedMinutes(
+  deps: DepsFrom<typeof dependencies>,
+  { form, method, pageContext, params, query, viewer }: SignedInRequest<{ id: string }>,
+): Promise<Reply> {
+  const session = await loadManagedSession(deps, viewer, params.id);
+  const { id, state } = session;
+  if (state !== "announced") return seeOther(routes.session(id));
+  const path = routes.sessionMinutes(id);
+  if (method === "POST") {
+    await changeSignedMinutes(deps, id, (files) =>
+      files
+        .filter((file) => file.id === form.get("remove") && !file.removed)
+        .map((file) => ({ ...file, removed: true })),
+    );
+    return seeOther(path);
+  }
+  const files = await deps.sessions.listMeetingFiles(id);
+  if (query.has("file")) {
+    const file = currentFiles(files).find((one) => one.id === query.get("file"));
+    if (!file) throw new NotFound(`The minutes of session ${id} have no such file`);
+    return seeOther(await deps.files.createViewUrl(file));
+  }
+  const returnTo = `${deps.publicUrl}${path}?${uploadReturnQuery("minutes", files)}`;
+  return htmlReply(pageContext, SignedMinutesPage, {
+    session,
+    files,
+    uploadStatus: getUploadStatus(query, files),
+    uploadForm: await deps.files.createUploadForm(id, "minutes", returnTo),
+  });
+}
+
+export const handler = page({
+  name: "collect-signed-minutes",
+  for: audiences.sessionOrganisers,
+  run: inject(dependencies, collectSignedMinutes),
+});

@@ -1,0 +1,90 @@
+import { type DossierFile, maxFilesPerDocument } from "../../../schemas/files/dossier.ts";
+import { currentFiles } from "../../nominations/documents/file-order.rules.ts";
+import { filesMessages } from "../../nominations/documents/files.messages.ts";
+import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
+import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
+import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
+import {
+  type PresignedUploadForm,
+  UploadForm,
+} from "../../platform/components/forms/upload-form.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { signedMinutesMessages } from "./signed-minutes.messages.ts";
+
+export const UploadNotice = ({ status }: { readonly status: UploadStatus | undefined }) => {
+  const messages = filesMessages[usePageContext().language];
+  if (!status || status.outcome === "received") return null;
+  return (
+    <Notice kind="info" title={messages[status.outcome]}>
+      <p>{messages[`${status.outcome}Next`]}</p>
+    </Notice>
+  );
+};
+
+type FilesProps = {
+  /** The page that opens and removes the files. */
+  readonly path: string;
+  readonly files: readonly DossierFile[];
+  /** Undefined if the files cannot be changed. */
+  readonly uploadForm: PresignedUploadForm | undefined;
+};
+
+export const MinutesFiles = ({ path, files, uploadForm }: FilesProps) => {
+  const { language } = usePageContext();
+  const messages = signedMinutesMessages[language];
+  const pages = currentFiles(files);
+  const refusals = files.flatMap((file) => {
+    if (file.state !== "refused" || file.removed) return [];
+    const { why, next } = describeFileRefusal(file.reason, language, file.details);
+    return [`${file.name}: ${why} ${next}`];
+  });
+  return (
+    <section aria-labelledby="minutes">
+      <h2 id="minutes">{messages.signed}</h2>
+      {pages.length > 0 && (
+        <FileList>
+          {pages.map(({ id, name, size, pages: count, thumbnail }) => (
+            <FileRow
+              name={name}
+              href={`${path}?file=${id}`}
+              bytes={size}
+              pages={count ?? undefined}
+              thumbnail={thumbnail}
+            >
+              {uploadForm && (
+                <form method="post" action={path}>
+                  <CsrfField />
+                  <Button kind="secondary" name="remove" value={id}>
+                    {messages.remove}
+                    <span class="hidden"> – {name}</span>
+                  </Button>
+                </form>
+              )}
+            </FileRow>
+          ))}
+        </FileList>
+      )}
+      {uploadForm && (
+        <div class={refusals.length > 0 ? "field wrong" : "field"}>
+          <p class="hint">{messages.hint}</p>
+          {refusals.map((text) => (
+            <p class="field-error">{text}</p>
+          ))}
+          <UploadForm
+            name="minutes"
+            label={messages.signed}
+            form={uploadForm}
+            submitLabel={messages.upload}
+            several={{
+              max: maxFilesPerDocument,
+              tooMany: describeFileRefusal("too-many-files", language).why,
+            }}
+          />
+        </div>
+      )}
+    </section>
+  );
+};

@@ -1,0 +1,47 @@
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { MinutesFiles, UploadNotice } from "./minutes-files.page.tsx";
+import { signedMinutesMessages } from "./signed-minutes.messages.ts";
+
+type Props = {
+  readonly session: Pick<SessionSummary, "bodyName" | "id" | "title">;
+  readonly files: readonly DossierFile[];
+  readonly uploadStatus: UploadStatus | undefined;
+  readonly uploadForm: PresignedUploadForm;
+};
+
+export const SignedMinutesPage = ({ session, files, uploadStatus, uploadForm }: Props) => {
+  const messages = signedMinutesMessages[usePageContext().language];
+  const path = routes.sessionMinutes(session.id);
+  return (
+    <Layout
+      title={messages.title}
+      script="upload"
+      {...(uploadStatus?.outcome === "checking" && {
+        refresh: { seconds: 2, to: `${path}?${uploadStatus.nextQuery}` },
+      })}
+    >
+      <UploadNotice status={uploadStatus} />
+      <PageHead
+        title={messages.title}
+        caption={`${session.bodyName} · ${session.title}`}
+        lead={messages.lead}
+      />
+      <p>
+        <ButtonLink href={routes.sessionMinutesPdf(session.id)} kind="secondary">
+          {messages.download}
+        </ButtonLink>
+      </p>
+      <MinutesFiles path={path} files={files} uploadForm={uploadForm} />
+      <p>
+        <a href={routes.session(session.id)}>{messages.back}</a>
+      </p>
+    </Layout>
+  );
+};
