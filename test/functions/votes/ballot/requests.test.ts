@@ -26,6 +26,7 @@ import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { startDecision } from "../../../../functions/decisions/draft/start-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
+import { findRequestObstacle } from "../../../../functions/votes/ballot/requests/requests.rules.ts";
 
 const id = anId("n", 1);
 const sessionId = anId("s", 1);
@@ -209,6 +210,20 @@ describe("a council member's request", () => {
     expect(await deps.nominations.listRequestCounts(sessionId)).toMatchObject([
       { asked: 5, open: 4 },
     ]);
+  });
+
+  it("is not open to a recused member, or about a nominee who has withdrawn", async () => {
+    const session = await deps.loadSession(1);
+    const voter = session.electorate[0]!;
+    const now = deps.clock.now();
+    const find = (link: object) =>
+      findRequestObstacle({ session, voter, round: 1, ...link }, id, now);
+    expect([
+      find({}),
+      find({ voter: { ...voter, recusedFrom: [id] } }),
+      find({ session: { ...session, withdrawn: [{ nominationId: id, round: 1, at: now }] } }),
+      find({ session: { ...session, state: "counted" } }),
+    ]).toEqual([undefined, "recused", "withdrawn", "closed"]);
   });
 
   it("is not offered in a cluster", async () => {
