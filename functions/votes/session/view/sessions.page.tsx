@@ -10,6 +10,7 @@ import { type IconName, StateTag } from "../../../platform/components/state-tag.
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { formatDateTime, formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
 import {
+  isSessionUnfinished,
   sessionDisplayState,
   type SessionDisplayState,
 } from "../../../../schemas/rules/votes/rounds.rules.ts";
@@ -114,6 +115,13 @@ export const SessionsPage = (props: Props) => {
           <a href={earlierUrl}>{messages.earlier}</a>
         </p>
       )}
+      {listOpenable(seasons)
+        .filter(({ isVoting }) => isVoting)
+        .map(({ season, href }) => (
+          <p>
+            <a href={href}>{messages.openAnother(season.name)}</a>
+          </p>
+        ))}
       {ledClusters.map(({ id, year, name }) => (
         <p>
           <a href={routes.registryClusterScale(year, id)}>{messages.scale(year, name)}</a>
@@ -131,14 +139,25 @@ export const SessionsPage = (props: Props) => {
   );
 };
 
+/** While a body `isVoting`, its nominations may all be in that vote, so another one is no task. */
+const listOpenable = (seasons: Props["seasons"]) =>
+  seasons.flatMap(({ season, sessions, openable }) =>
+    openable
+      .filter((body) => body.hasWaitingNominations)
+      .map(({ kind, name }) => ({
+        season,
+        name,
+        href: `${routes.newSession()}?season=${season.id}&body=${kind}`,
+        isVoting: sessions.some((session) => session.body === kind && isSessionUnfinished(session)),
+      })),
+  );
+
 /** The viewer's ballots, then the votes that they can open. */
 const OwnTasks = ({ seasons, ownVotes = [] }: Props) => {
   const { language } = usePageContext();
   const messages = sessionMessages[language];
   const ballot = ownBallotMessages[language];
-  const toOpen = seasons.flatMap(({ season, openable }) =>
-    openable.filter((body) => body.hasWaitingNominations).map((body) => ({ season, ...body })),
-  );
+  const toOpen = listOpenable(seasons).filter(({ isVoting }) => !isVoting);
   const kindAt = (index: number) => (index === 0 ? "primary" : "secondary");
   return ownVotes.length + toOpen.length === 0 ? null : (
     <ul class="home-tasks">
@@ -155,17 +174,14 @@ const OwnTasks = ({ seasons, ownVotes = [] }: Props) => {
           </form>
         </li>
       ))}
-      {toOpen.map(({ season, kind, name }, index) => (
+      {toOpen.map(({ season, href, name }, index) => (
         <li>
           <div>
             <h2>{season.name}</h2>
             <p>{name}</p>
           </div>
           <p>{messages.waits}</p>
-          <ButtonLink
-            kind={kindAt(ownVotes.length + index)}
-            href={`${routes.newSession()}?season=${season.id}&body=${kind}`}
-          >
+          <ButtonLink kind={kindAt(ownVotes.length + index)} href={href}>
             {messages.open}
             <span class="hidden">
               : {season.name}, {name}

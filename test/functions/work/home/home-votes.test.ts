@@ -77,6 +77,13 @@ it("the list does not deny a past session that is on its next page", async () =>
   expect(list?.text).toContain("Các đợt xét ở trang này không có phiên");
 });
 
+it("the list does not urge the desk to open a vote that is already open", async () => {
+  await startCouncilVote();
+  const { html, links } = parsePage(await listSessions(deps, aSignedInRequest(signedInAs("desk"))));
+  expect(html).not.toContain("home-tasks");
+  expect(links.map(({ text }) => text)).toContain("Mở thêm phiên: Năm 2022");
+});
+
 it("the home page and the list are the same before and after voting, but for the turnout", async () => {
   await startCouncilVote();
   const html = async () => (await memberPages()).slice(0, 2).map((page) => page.html);
