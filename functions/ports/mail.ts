@@ -14,6 +14,8 @@ export type Mailer = {
   readonly send: (...mails: readonly Mail[]) => Promise<void>;
   /** Sends a digest email, then marks the held emails that it includes as delivered with it. */
   readonly sendDigest: (held: readonly MailRecord[], mail: Mail) => Promise<void>;
+  /** Takes emails that were held for a digest out of the queue, unsent. */
+  readonly dropHeld: (held: readonly MailRecord[]) => Promise<void>;
   /**
    * Sends emails that were already queued in another transaction, and returns whether all
    * succeeded. Never throws: the sweep retries failures.

@@ -215,6 +215,16 @@ describe("the mailer", () => {
     expect(await records.listHeldForDigest("cuc")).toEqual([]);
   });
 
+  it("drops held emails without sending them", async () => {
+    const to = { email: "dao@kon-tum.example", personId: "dao" };
+    await mailer.send({ ...aMail("news-for-dao", to), mayWait: true });
+    const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
+    await mailer.dropHeld(await records.listHeldForDigest("dao"));
+    expect(await records.listHeldForDigest("dao")).toEqual([]);
+    expect(await recordOf("news-for-dao")).toMatchObject({ state: "dropped" });
+    expect(await deliveredSubjects(to.email)).toEqual([]);
+  });
+
   it("holds non-urgent emails for the daily digest", async () => {
     const to = { email: "an@kon-tum.example", personId: "an" };
     const results = ["one", "two"].map((name) => ({

@@ -43,6 +43,7 @@ export const fakeOutbox = (
       }
     },
     sendDigest: (_held, mail) => mailer.send(mail),
+    dropHeld: () => Promise.resolve(),
     sendQueued: async (...outgoing) => {
       await mailer.send(...outgoing);
       return true;

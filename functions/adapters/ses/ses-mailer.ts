@@ -158,6 +158,10 @@ export const sesMailer = (
       }
     },
 
+    dropHeld: async (held) => {
+      await mapInBatches(held, (record) => recordOutcome(record, { state: "dropped" }), 5);
+    },
+
     sendSecret: async (mail, secret) => {
       if (!(await isLive())) return false;
       const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, clock.now());

@@ -124,6 +124,11 @@ const sendDigest = async (
     loadTasks(deps, { person: to, seats }),
     mailRecords.listHeldForDigest(to.id),
   ]);
+  // The news was for the holder of a seat, and its links would no longer open.
+  if (seats.length === 0 && allHeld.length > 0 && (await registry.findPerson(to.id))) {
+    await mailer.dropHeld(allHeld);
+    return false;
+  }
   const held = takeWithinSizeLimit(allHeld);
   const id =
     dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
