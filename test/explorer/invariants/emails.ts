@@ -1,4 +1,5 @@
 import { summarise } from "../forms/page.ts";
+import { openHome } from "../moves/home.ts";
 import { findByAddress } from "../world/directory.ts";
 import type { Change } from "../world/records.ts";
 import { isLeftOut, needsLink, routeOf } from "../world/routes.ts";
@@ -48,6 +49,7 @@ export function watchEmails(world: World) {
       if (isFormer && !allowedToFormerAddress.test(kind))
         world.fail("no email to a former address", kind, `“${subject}” went to ${to}`);
       if (!isFormer) await checkLinks(world, email, kind);
+      await checkReminder(world, email, kind);
     }
     return emails;
   };
@@ -74,4 +76,13 @@ async function checkLinks(world: World, { to, subject, links }: Email, kind: str
       `${path} in “${subject}” to ${to} answers ${page.status} “${summarise(page)}”`,
     );
   }
+}
+
+/** Whoever is reminded of work finds some on their home page. */
+async function checkReminder(world: World, { to, subject, text }: Email, kind: string) {
+  const isReminder = /^(draft-|ballot-)?reminder$/.test(kind) || /có [1-9]\d* việc/.test(text);
+  const person = isReminder ? findByAddress(world, to) : undefined;
+  const browser = person && (await world.browsers.signIn(person));
+  if (browser && (await openHome(world, browser)).tasks.length === 0)
+    world.fail("tasks open", `reminded by ${kind}`, `${to} got “${subject}”, but has no task`);
 }

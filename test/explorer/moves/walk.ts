@@ -54,7 +54,7 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
     const weigh =
       goal === undefined
         ? weighFreely(page, options, intent, hasSent)
-        : weighForGoal(options, goal, intent);
+        : weighForGoal(page, options, goal, intent);
     const option = chooser.pick(`page ${count}`, options, keyOf, weigh);
     if (!option) return;
     used.add(keyOf(option));
@@ -85,6 +85,9 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
   }
 }
 
+/** A form that needs a signed copy comes after its upload. A dossier has too many to fill them all. */
+const weighUpload = ({ route }: Page) => (route.startsWith("/nominations/{id}") ? 3 : 1e6);
+
 function weighFreely(page: Page, options: (Form | Link)[], intent: Intent, hasSent: boolean) {
   const plainLinks = options.filter((option) => !isForm(option) && option.emphasis === "plain");
   const hasForm = options.some(isForm);
@@ -103,8 +106,7 @@ function weighFreely(page: Page, options: (Form | Link)[], intent: Intent, hasSe
       const share = option.emphasis === "plain" ? plainLinks.length : 2;
       return weights[option.emphasis] ** power / share;
     }
-    // A form that needs a signed copy comes after its upload.
-    if (option.isUpload) return page.route.startsWith("/nominations/{id}") ? 3 : 1e6;
+    if (option.isUpload) return weighUpload(page);
     const weight = Math.max(0.5, ...option.buttons.map(({ emphasis }) => weights[emphasis]));
     const isNextPart = weight === weights.primary || !page.wasRedirected;
     return hasSent && !isNextPart && intent.isDutiful ? 0 : weight ** power;
@@ -112,13 +114,15 @@ function weighFreely(page: Page, options: (Form | Link)[], intent: Intent, hasSe
 }
 
 /** Takes the goal's form if the page has it, and otherwise the link whose route is most like it. */
-function weighForGoal(options: (Form | Link)[], goal: string, { fields = {} }: Intent) {
+function weighForGoal(page: Page, options: (Form | Link)[], goal: string, { fields = {} }: Intent) {
   const [first] = Object.keys(fields);
   const isGoal = (option: Form | Link) =>
     isForm(option) &&
     option.route === goal &&
     (first === undefined || option.controls.some(({ name }) => name === first));
-  if (options.some(isGoal)) return (option: Form | Link) => Number(isGoal(option));
+  if (options.some(isGoal))
+    return (option: Form | Link) =>
+      isForm(option) && option.isUpload ? weighUpload(page) / 10 : Number(isGoal(option));
   return (option: Form | Link) => {
     if (isForm(option)) return option.isUpload ? 0.01 : 0;
     return option.route !== "/" && `${goal}/`.startsWith(`${option.route}/`)

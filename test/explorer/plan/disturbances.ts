@@ -17,7 +17,7 @@ import { administrator, desk, task, uploadScale, visit } from "./scenes.ts";
 import { listWaiting, type Waiting } from "./waiting.ts";
 
 /** The surroundings of one waiting record. */
-function aimAt(world: World, chooser: Chooser, waiting: Waiting) {
+export function aimAt(world: World, chooser: Chooser, waiting: Waiting) {
   const unitId = chooser.pick("unit", waiting.unitIds) ?? "";
   const allianceId = allianceOf(world, unitId)?.id ?? "";
   const [officer, reviewer] = [`officer@${unitId}`, `reviewer@${allianceId}`];
@@ -67,9 +67,9 @@ const reviewRoute = "/review/{link}/{nomination}/{seen}";
 const isInReview = ({ state }: Waiting) => /province-review|appraisal/.test(state);
 
 /** Each has its weight, and returns nothing where it does not apply. */
-const disturbances: Record<string, [number, (aim: Aim) => Move[] | false | undefined]> = {
+export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false | undefined]> = {
   withdraw: [
-    4,
+    9,
     ({ nomination }) =>
       nomination && [
         send(`officer@${nomination.ownerId}`, `/nominations/${nomination.id}/withdraw`),
@@ -272,29 +272,3 @@ const disturbances: Record<string, [number, (aim: Aim) => Move[] | false | undef
       ],
   ],
 };
-
-/** Picks a kind of waiting record first, or the many nominations would crowd out the rest. */
-export function planDisturbance(world: World, chooser: Chooser): Move[] {
-  const all = listWaiting(world);
-  const kind = chooser.pick("kind", [...new Set(all.map((one) => one.kind))], String, (one) =>
-    ["nomination", "session", "meeting"].includes(one) ? 3 : 1,
-  );
-  const waiting = chooser.pick(
-    "record",
-    all.filter((one) => one.kind === kind),
-    byId,
-  );
-  if (!waiting) return [];
-  const aim = aimAt(world, chooser, waiting);
-  const ordered = chooser.order(
-    "disturbance",
-    Object.entries(disturbances),
-    ([name]) => name,
-    ([, [weight]]) => weight,
-  );
-  for (const [, [, disturb]] of ordered) {
-    const moves = disturb(aim);
-    if (moves) return moves;
-  }
-  return [];
-}

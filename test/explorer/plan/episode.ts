@@ -4,7 +4,7 @@ import type { Intent, Move } from "../moves/step.ts";
 import { findPerson, seatHolders } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
 import type { World } from "../world/world.ts";
-import { planDisturbance } from "./disturbances.ts";
+import { planDisturbance, planFirstDisturbance } from "./aim.ts";
 import { planLeastReached } from "./least-reached.ts";
 import { planScene, sceneNames } from "./scenes.ts";
 import { listWaiting } from "./waiting.ts";
@@ -96,9 +96,10 @@ const planners: [name: string, share: number, plan: Planner][] = [
   ["task", 40, planTask],
   ["email", 12, planEmail],
   ["route", 18, planLeastReached],
-  ["disturbance", 19, planDisturbance],
+  ["disturbance", 15, planDisturbance],
+  ["first disturbance", 200, planFirstDisturbance],
   ["tab", 4, planTab],
-  ["scene", 4, (world, chooser) => planScene(world, chooser, chooser.pick("scene", sceneNames)!)],
+  ["scene", 5, (world, chooser) => planScene(world, chooser, chooser.pick("scene", sceneNames)!)],
   [
     "wait",
     3,
@@ -108,7 +109,7 @@ const planners: [name: string, share: number, plan: Planner][] = [
 
 /** The first episodes bring each kind of work to some later state. */
 export async function planEpisode(world: World, chooser: Chooser, number: number): Promise<Move[]> {
-  const scene = sceneNames[number / 2];
+  const scene = sceneNames[number / 3];
   if (scene !== undefined) return planScene(world, chooser, scene);
   if (number % rollCallEvery === rollCallEvery - 1) return [{ move: "roll-call" }];
   for (const [, , plan] of chooser.order(

@@ -70,7 +70,9 @@ const blocScene =
   (world, chooser) => {
     const { season, units, reviewer } = pickProvince(world, chooser, "FLAG_PROVINCE");
     const free = units.filter(({ id }) => !hasNomination(world, id, season, "FLAG_PROVINCE"));
-    const bloc = free.map(({ id }) => groupOf(world, id)).find(Boolean);
+    const blocs = free.flatMap(({ id }) => groupOf(world, id) ?? []);
+    // A bloc of three cannot keep a ballot secret, so it must meet.
+    const bloc = blocs.find(({ members }) => members.length > 3 === (by === "ballot")) ?? blocs[0];
     if (!bloc) return [];
     const nominees = free.filter(({ id }) => bloc.members.includes(id));
     const leader = `officer@${bloc.leader}`;
@@ -197,15 +199,18 @@ const scenes: Record<string, Scene> = {
   assisted: assistedScene,
   newcomer: newcomerScene,
   campaign: campaignScene,
+  secondMeeting: blocScene("meeting"),
   flag: nationalScene(["FLAG_VCA"]),
-  merit: nationalScene(["MERIT_BCH", "MERIT_CHAIR", "MEDAL_COOP", "WORKER_ADV", "TEAM_ADV"]),
+  merit: nationalScene(["MERIT_BCH", "MERIT_CHAIR", "MEDAL_COOP", "TEAM_ADV"]),
 };
 export const sceneNames = Object.keys(scenes);
 
-/** Plays a scene up to a random stage, most often the first or second. */
+/** Plays a scene up to a random stage, most often the second. */
 export function planScene(world: World, chooser: Chooser, name: string): Move[] {
   const stages = scenes[name]!(world, subChooser(chooser, name));
   const depths = stages.map((_, index) => index + 1);
-  const depth = chooser.pick("depth", depths, String, (one) => (one <= 2 ? 2 : 1));
+  const depth = chooser.pick("depth", depths, String, (one) =>
+    one === 2 ? 4 : one === 1 ? 1.5 : 1,
+  );
   return stages.slice(0, depth).flat();
 }

@@ -15,9 +15,17 @@ const provinces = [
     blocs: [
       ["Cà Phê", "Ca Cao", "Mắc Ca", "Lúa Gạo", "Mật Ong", "Sầu Riêng"],
       ["Thổ Cẩm", "Gốm Sứ", "Mây Tre", "Vận Tải"],
+      ["Nấm Rơm", "Rau Sạch", "Hoa Lan"],
     ],
   },
-  { allianceId: giaLai, name: "Gia Lai", blocs: [["Hồ Tiêu", "Chanh Dây", "Mía Đường", "Cao Su"]] },
+  {
+    allianceId: giaLai,
+    name: "Gia Lai",
+    blocs: [
+      ["Hồ Tiêu", "Chanh Dây", "Mía Đường", "Cao Su"],
+      ["Dược Liệu", "Chè Xanh", "Bò Sữa"],
+    ],
+  },
 ];
 
 const toSlug = (name: string) =>

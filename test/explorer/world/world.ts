@@ -103,6 +103,8 @@ export async function startWorld({ seed, indexLagMs }: Setting) {
     emails: [] as Email[],
     /** Forms that were filled in and left open, by the seed of their step. */
     tabs: new Map<string, () => Promise<void>>(),
+    /** How often a record was disturbed, and how often a kind of record met each disturbance. */
+    aimed: new Map<string, number>(),
     failures,
     fail,
     story,

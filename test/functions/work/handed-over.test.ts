@@ -12,7 +12,7 @@ import { anId } from "../../support/a-session.ts";
 import { parsePage } from "../../support/page-reader.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
 import { homeFixture } from "./home/home-fixture.ts";
-import { play, type SeasonEvent } from "./random-season.ts";
+import { play, type SeasonEvent } from "./season-events.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {

@@ -1,4 +1,3 @@
-import fc from "fast-check";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
@@ -12,49 +11,12 @@ import type { homeFixture } from "./home/home-fixture.ts";
 
 type Fixture = Awaited<ReturnType<typeof homeFixture>>;
 
-const stages = [
-  "province-review",
-  "cluster-vote",
-  "appraisal",
-  "council-vote",
-  "decision",
-] as const;
-const seatHolders = ["lan", "hoa", "desk", "chu-tich", "an-lam-dong", "an-gia-lai"] as const;
-
 /** One thing that happens in a season. Nobody answers anything, so that work grows late and passes on. */
-export const seasonEvent = fc.oneof(
-  {
-    weight: 3,
-    arbitrary: fc.record({ act: fc.constant("arrive"), stage: fc.constantFrom(...stages) }),
-  },
-  {
-    weight: 5,
-    arbitrary: fc.record({
-      act: fc.constantFrom(
-        "return",
-        "draft",
-        "join",
-        "award",
-        "ownAward",
-        "object",
-        "freeze",
-        "sign",
-        "vote",
-        "appraise",
-      ),
-    }),
-  },
-  {
-    weight: 2,
-    arbitrary: fc.record({ act: fc.constant("leave"), personId: fc.constantFrom(...seatHolders) }),
-  },
-  { weight: 1, arbitrary: fc.record({ act: fc.constantFrom("merge", "endUnit") }) },
-  {
-    weight: 5,
-    arbitrary: fc.record({ act: fc.constant("wait"), days: fc.constantFrom(1, 4, 7, 8, 15) }),
-  },
-);
-export type SeasonEvent = typeof seasonEvent extends fc.Arbitrary<infer Event> ? Event : never;
+export type SeasonEvent =
+  | { act: "arrive"; stage: StageName }
+  | { act: "return" | "draft" | "join" | "ownAward" | "sign" | "appraise" | "merge" | "endUnit" }
+  | { act: "leave"; personId: Parameters<typeof signedInAs>[0] }
+  | { act: "wait"; days: number };
 
 /** Makes an event happen. Whatever it creates has `number` in its name. */
 export async function play(deps: Fixture, event: SeasonEvent, number: number): Promise<void> {
@@ -125,26 +87,12 @@ export async function play(deps: Fixture, event: SeasonEvent, number: number): P
     case "join":
       await deps.applyToJoin(number, { name: nominee.name, due });
       return;
-    case "award":
-      await enterAward("hoa", "htx-po-ko");
-      return;
     case "ownAward":
       await enterAward("an-kon-tum", "lm-kon-tum");
-      return;
-    case "object":
-      await deps.objectTo(await arrive("appraisal", { objected: now }));
-      return;
-    case "freeze":
-      await arrive("province-review", {
-        frozen: { kind: "complaint", paper: "Đơn", note: "Có đơn.", at: now, by: "desk" },
-      });
       return;
     case "sign":
       await arrive("decision", { decisionId: anId("d", number), award: "MERIT_CHAIR" });
       await deps.awaitSignature(number, nominee.name);
-      return;
-    case "vote":
-      await deps.nominate(number, "kon-tum", { nominee, due });
       return;
     case "leave":
       await edit({
