@@ -186,7 +186,7 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
       longBallot: await waitForEmailedLink(url, voters["Đắk Nông"], "ballot", cluster),
       shortBallot: await waitForEmailedLink(url, voters["Kon Tum"], "ballot", cluster),
       announced: councilBallot,
-      requests: `${councilBallot}/nominations/${nomination("bang-khen-2022", "MERIT_BCH", "htx-cong-bang-thuan-an")}/requests`,
+      requests: `${councilBallot}/nominations/${nomination("bang-khen-2022", "MERIT_CHAIR", "htx-cong-bang-thuan-an")}/requests`,
       seat: await waitForEmailedLink(url, demoUsers.chairman, "seat", "Chủ tịch"),
       unit: await waitForEmailedLink(
         url,
