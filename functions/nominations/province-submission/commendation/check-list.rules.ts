@@ -2,15 +2,14 @@ import type { Nominee } from "../../../../schemas/nominations/nomination.ts";
 import type { Organisation } from "../../../../schemas/registry/registry.ts";
 import {
   mayBeSameSpelling,
-  normalisePersonName,
   normaliseRegistrationNumber,
-  normaliseUnitForMatch,
   normaliseUnitName,
 } from "../../../../schemas/values/normalise-text.ts";
 import { isPrintable } from "../../../../schemas/values/printable.ts";
 import { isMeritTooLong, normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import type { Listed } from "../draw/submission-document.rules.ts";
 import { type commendationMessages, maxNameChars } from "./commendation.messages.ts";
+import { identifyListed, type KnownPerson } from "./list-namesakes.rules.ts";
 import type { ListColumn, ListRow } from "./list-sheet.rules.ts";
 
 type Problem = keyof (typeof commendationMessages)["vi"]["problems"];
@@ -19,6 +18,7 @@ export type ListFault = {
   readonly cell: string;
   readonly found: string;
   readonly problem: Problem;
+  readonly choices?: readonly string[];
 };
 
 export type UnitFinder = (text: string) => readonly Organisation[];
@@ -39,13 +39,26 @@ export function createUnitFinder(organisations: readonly Organisation[]): UnitFi
   };
 }
 
+/** Lists the units whose people the rows name. */
+export function listEmployerIds(rows: readonly ListRow[], findUnits: UnitFinder): string[] {
+  const ids = rows
+    .map((row) => readNominee(row, findUnits))
+    .flatMap((one) => ("kind" in one && one.kind === "individual" ? one.organisationId : []));
+  return [...new Set(ids)];
+}
+
 /** Turns rows into nominees. A row that names a unit is a collective, and any other a person. */
-export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder) {
+export function checkListRows(
+  rows: readonly ListRow[],
+  findUnits: UnitFinder,
+  known: readonly KnownPerson[] = [],
+) {
   const listed: Listed[] = [];
   const faults: ListFault[] = [];
-  const positionsByName = new Map<string, Set<string>>();
-  for (const row of rows) {
-    const nominee = readNominee(row, findUnits);
+  const read = rows.map((row) => ({ row, nominee: readNominee(row, findUnits) }));
+  const nominees = read.flatMap(({ nominee }) => ("kind" in nominee ? [nominee] : []));
+  const identities = identifyListed(nominees, known).values();
+  for (const { row, nominee } of read) {
     const merit = normaliseMerit(row.merit);
     const found: Fault[] = [
       ...("kind" in nominee ? [] : [nominee]),
@@ -54,22 +67,17 @@ export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder) {
         .filter((column) => !isPrintable(row[column]))
         .map((column) => [column, "unprintable"] as const),
     ];
-    if ("kind" in nominee) {
-      const key = `${nominee.organisationId} ${normalisePersonName(nominee.name)}`;
-      const positions = positionsByName.get(key) ?? new Set();
-      const isFirst = positions.size === 0;
-      const position = normaliseUnitForMatch(nominee.position ?? "");
-      if (positions.has(position)) found.push(["name", "repeated"]);
-      positionsByName.set(key, positions.add(position));
-      listed.push({
-        award: "COMMENDATION",
-        nominee: isFirst ? nominee : { ...nominee, namesake: nominee.position },
-        ...(merit !== "" && { merit }),
-      });
-    }
     faults.push(
       ...found.map(([column, problem]) => ({ cell: row.at(column), found: row[column], problem })),
     );
+    const identity = "kind" in nominee ? identities.next().value : undefined;
+    if (identity?.outcome === "identified") {
+      const award = "COMMENDATION";
+      listed.push({ award, nominee: identity.nominee, ...(merit !== "" && { merit }) });
+    } else if (identity) {
+      const { outcome: problem, ...choices } = identity;
+      faults.push({ cell: row.at("name"), found: row.name, problem, ...choices });
+    }
   }
   return { listed, faults };
 }

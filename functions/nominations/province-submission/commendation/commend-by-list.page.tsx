@@ -46,7 +46,10 @@ export const CommendByListPage = (props: CommendByListProps) => {
   ];
   const invalidCells = [
     ...refusal.cells,
-    ...faults.map((fault) => ({ ...fault, right: messages.problems[fault.problem] })),
+    ...faults.map(({ choices = [], ...fault }) => {
+      const answers = choices.map((choice) => `(${choice})`).join(", ");
+      return { ...fault, right: `${messages.problems[fault.problem]} ${answers}`.trim() };
+    }),
   ];
   return (
     <Layout title={messages.title}>

@@ -11,7 +11,7 @@ import { drawAndStore, type DrawDeps } from "../draw/draw-and-store.ts";
 import { listOwnSubmissions, type SenderRequest } from "../sender.ts";
 import { findLatestStatute, headingFields } from "../submission-forms.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
-import { checkListRows, createUnitFinder } from "./check-list.rules.ts";
+import { checkListRows, createUnitFinder, listEmployerIds } from "./check-list.rules.ts";
 import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
 import { commendationMessages, listSheetText } from "./commendation.messages.ts";
 import {
@@ -22,8 +22,9 @@ import {
   mixedTable,
   parseListLines,
 } from "./list-sheet.rules.ts";
+import { loadKnownPeople } from "./load-known-people.ts";
 
-type ListDeps = DrawDeps & Pick<Deps, "makeWorkbook" | "readTable">;
+type ListDeps = DrawDeps & Pick<Deps, "makeWorkbook" | "nominations" | "readTable">;
 
 /**
  * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become
@@ -87,7 +88,8 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   if (rows.length === 0) return show({ linesError: messages.noList });
   // A browser forgets the chosen file, so its rows come back as lines.
   const lines = table.outcome === "read" ? formatListLines(rows) : typed;
-  const { listed, faults } = checkListRows(rows, findUnits);
+  const known = await loadKnownPeople(deps, season, listEmployerIds(rows, findUnits), existing);
+  const { listed, faults } = checkListRows(rows, findUnits, known);
   if (faults.length > 0) return show({ lines, faults, linesError: messages.wrongLines });
   if (!form.values) return show({ lines });
   // A skipped row or column could hold someone's name or merit.

@@ -50,6 +50,8 @@ export const commendationMessages = defineMessages({
       "no-position": `Ghi chức vụ của cá nhân, tối đa ${maxNameChars} ký tự`,
       "long-merit": `Câu thành tích dài quá ${maxMeritChars} ký tự. Xin rút gọn`,
       unprintable: "Có ký tự không in được, như biểu tượng cảm xúc. Xin xóa",
+      "which-person":
+        "Đơn vị đã có người trùng họ tên này; người mới phải có chức vụ khác. Để nói rõ là ai, ghi thêm sau họ tên một trong các chữ:",
       repeated: "Tên này đã có ở trên. Xin xóa một dòng",
     },
   },
@@ -81,6 +83,8 @@ export const commendationMessages = defineMessages({
       "no-position": `Enter the person’s position, in at most ${maxNameChars} characters`,
       "long-merit": `The merit line has more than ${maxMeritChars} characters. Shorten it`,
       unprintable: "A character, such as an emoji, cannot be printed. Remove it",
+      "which-person":
+        "The unit already has people of this name; a new one needs another position. To say who is meant, add one of these after the name:",
       repeated: "This name is already listed above. Remove one line",
     },
   },

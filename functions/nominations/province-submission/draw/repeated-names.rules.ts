@@ -5,7 +5,7 @@ import type {
 import { normalisePersonName } from "../../../../schemas/values/normalise-text.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 
-/** Each list marks its own namesakes, so the marks of two lists cannot be compared. */
+/** An unsigned list, or one of an earlier release, may give the same person another mark. */
 const toKey = ({ name, nominee }: SubmissionEntry): string =>
   `${nominee?.organisationId} ${nominee?.kind === "individual" ? normalisePersonName(name) : ""}`;
 

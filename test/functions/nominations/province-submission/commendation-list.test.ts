@@ -197,3 +197,41 @@ it("cites the alliance's own rules, which are entered once", async () => {
   expect(await drawBases("22", {})).toContain(`Căn cứ ${statute}`);
   expect((await drawBases("23", { statute: "" })).join()).not.toContain("Quy chế");
 });
+
+it("asks which person is meant, where the unit has namesakes and the position does not tell", async () => {
+  const draw = async (lines: string, number = "31") => {
+    const fields = { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own", lines };
+    const page = parsePage(
+      await deps.request("lan", `?commend=${aProvincialSeason().id}`, { fields }),
+    );
+    const id = page.location?.split("/").at(-1);
+    const entries = id === undefined ? [] : (await deps.submissions.find(id))!.entries;
+    return { ...page, id, people: entries.map(({ name, nominee }) => [name, nominee?.namesake]) };
+  };
+  const { id } = await draw("Hồ Tư; HTX Pô Kô; Giám đốc\nHồ Tư; HTX Pô Kô; Thủ kho", "20");
+  await deps.uploadScan(id!, "submission-letter");
+  await deps.request("lan", id!, { fields: { how: "scan" } });
+
+  expect((await draw("Hồ Tư; HTX Pô Kô; thủ kho")).people).toEqual([["Hồ Tư", "Thủ kho"]]);
+  for (const name of ["Hồ Tư", "Hồ Tư (người đầu)"]) {
+    const asked = await draw(`${name}; HTX Pô Kô; Kế toán`);
+    expect([asked.status, asked.text]).toEqual([
+      422,
+      expect.stringContaining("(Người đầu tiên), (Thủ kho), (Người khác)"),
+    ]);
+  }
+  const answered = await draw(
+    [
+      "Hồ Tư (nguoi dau tien); HTX Pô Kô; Chủ tịch",
+      "Hồ Tư (Thủ kho); HTX Pô Kô; Kế toán",
+      "Hồ Tư (Người khác); HTX Pô Kô; Lái xe",
+    ].join("\n"),
+  );
+  expect(answered.people).toEqual([
+    ["Hồ Tư", undefined],
+    ["Hồ Tư", "Thủ kho"],
+    ["Hồ Tư", "Lái xe"],
+  ]);
+  const twice = await draw("Hồ Tư; HTX Pô Kô; Thủ kho\nHồ Tư (Thủ kho); HTX Pô Kô; Kế toán");
+  expect(twice.text).toContain("Tên này đã có ở trên");
+});
