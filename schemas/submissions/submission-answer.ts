@@ -57,5 +57,7 @@ export const AwaitedAnswer = z.object({
   addressee: NonEmptyString.optional(),
   number: z.int(),
   since: Instant,
+  /** Instead, the paper or an answer is saved, but not yet entered in all its records. */
+  isUnfinished: z.literal(true).optional(),
 });
 export type AwaitedAnswer = z.infer<typeof AwaitedAnswer>;

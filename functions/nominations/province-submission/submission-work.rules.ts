@@ -42,12 +42,15 @@ export function dispatchWork(dossier: DossierRecord, now: Instant): Obligation<"
 }
 
 /** Neither a grantor nor the signer of a list keeps a deadline of ours, so nobody is reminded. */
-export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unsignedList">[] {
-  const { id, allianceId, kind, addressee, since } = awaited;
+export function answerWork(
+  awaited: AwaitedAnswer,
+): Obligation<"answer" | "unfinishedPaper" | "unsignedList">[] {
+  const { id, allianceId, kind, addressee, since, isUnfinished = false } = awaited;
+  const awaitedKind = kind === "decision" ? "unsignedList" : "answer";
   const isDesk = allianceId === deskSeat.organisationId;
   return [
     {
-      kind: kind === "decision" ? "unsignedList" : "answer",
+      kind: isUnfinished ? "unfinishedPaper" : awaitedKind,
       subject: {
         id,
         name: formatSubmissionNumber(awaited),
@@ -57,7 +60,7 @@ export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unsig
       since,
       href: routes.submission(id),
       listHref: routes.submissions(),
-      isOptional: kind !== "decision",
+      isOptional: !isUnfinished && kind !== "decision",
       digest: "never",
     },
   ];

@@ -1,5 +1,6 @@
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { DossierFile } from "../../../../schemas/files/dossier.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
 import { BundlePart } from "../../../../schemas/submissions/bundle-part.ts";
 import {
   awaitsAnswer,
@@ -79,7 +80,11 @@ export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
       return answers.sort((a, b) => a.recorded.at.localeCompare(b.recorded.at));
     },
     findAnswer: (id, answerId) => table.get(SubmissionAnswer, rowKey(id, `ANSWER#${answerId}`)),
-    finishAnswer: (answer) => table.write([buildAnswerWrite({ ...answer, state: "recorded" })]),
+    finishAnswer: (answer) =>
+      table.write([
+        buildAnswerWrite({ ...answer, state: "recorded" }),
+        { put: unfinishedKey(answer.submissionId, answer.id) },
+      ]),
 
     listBundleParts: async (id) =>
       (await table.queryAll(BundlePart, rowsOf(id, "BUNDLE#"))).sort((a, b) => a.number - b.number),
@@ -104,6 +109,7 @@ export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
         },
         ...(state === "issuing" ? [takeNumber] : []),
         ...buildAwaitedWrites(submission),
+        ...buildUnfinishedWrites(submission, answer),
         ...(answer ? [buildAnswerWrite(answer)] : []),
         ...files.map((file): TableWrite => ({
           put: { ...rowKey(id, `FILE#${file.id}`), ...file },
@@ -144,13 +150,7 @@ function buildAwaitedWrites(submission: ProvinceSubmission): TableWrite[] {
   const isList = listSource !== undefined;
   const since = isList ? createdAt : state === "issued" && addressee !== undefined && issue?.at;
   if (!since) return [];
-  const isAwaited = isList ? state === "drawn" || state === "issuing" : awaitsAnswer(submission);
-  const isDesk = allianceId === nationalAllianceId;
-  const indexKeys = isAwaited && {
-    holderPK: isDesk ? indexPartitions.holderOfDeskAlerts() : awaitedPartition(allianceId),
-    // Sorts among the desk's alerts where many bounces cannot hide it.
-    holderSK: `NOTED#${since}#${id}`,
-  };
+  const isAwaited = isList ? state === "drawn" : awaitsAnswer(submission);
   const awaited: AwaitedAnswer = {
     id,
     allianceId,
@@ -158,7 +158,43 @@ function buildAwaitedWrites(submission: ProvinceSubmission): TableWrite[] {
     since,
     ...(isList ? { kind: "decision" } : { addressee }),
   };
+  const indexKeys = isAwaited && buildAwaitedIndexKeys(awaited);
   return [{ put: { ...rowKey(id, "AWAITED-ANSWER"), ...indexKeys, ...awaited } }];
+}
+
+const buildAwaitedIndexKeys = ({ id, allianceId, since }: AwaitedAnswer) => ({
+  holderPK:
+    allianceId === nationalAllianceId
+      ? indexPartitions.holderOfDeskAlerts()
+      : awaitedPartition(allianceId),
+  // Sorts among the desk's alerts where many bounces cannot hide it.
+  holderSK: `NOTED#${since}#${id}`,
+});
+
+/** Writing only this key takes the row off the home pages. */
+const unfinishedKey = (id: string, step: string): ItemKey => rowKey(id, `AWAITED-ANSWER#${step}`);
+
+/** The issue and each answer have a row of their own, so that another save does not clear it. */
+function buildUnfinishedWrites(
+  { id, allianceId, number, kind, issue, state }: ProvinceSubmission,
+  answer: SubmissionAnswer | undefined,
+): TableWrite[] {
+  if (!issue) return [];
+  const list = (step: string, since: Instant): TableWrite => {
+    const awaited: AwaitedAnswer = {
+      id,
+      allianceId,
+      number,
+      since,
+      ...(kind === "decision" && { kind }),
+      isUnfinished: true,
+    };
+    return { put: { ...unfinishedKey(id, step), ...buildAwaitedIndexKeys(awaited), ...awaited } };
+  };
+  return [
+    state === "issuing" ? list("issue", issue.at) : { put: unfinishedKey(id, "issue") },
+    ...(answer?.state === "recording" ? [list(answer.id, answer.recorded.at)] : []),
+  ];
 }
 
 const maxAwaitedAnswers = 20;

@@ -74,7 +74,11 @@ it("finishes an interrupted recording, and enters the award once", async () => {
   vi.spyOn(deps.nominations, "save").mockRejectedValueOnce(new Error("interrupted"));
   await expect(deps.request("lan", id, answerFields(nomination.id))).rejects.toThrow("interrupted");
   expect(String((await deps.request("lan", id)).body)).toContain("Ghi tiếp");
+  // A later upload saves the submission again.
+  await deps.uploadScan(id, "evidence");
+  expect(await listKinds("lan")).toContain("unfinishedPaper");
   await deps.request("lan", id, { fields: {} });
+  expect(await listKinds("lan")).not.toContain("unfinishedPaper");
   expect((await deps.nominations.find(nomination.id))?.grantorAnswer?.award).toBe("MERIT_PROVINCE");
   const entries = await deps.earlierAwards.listByOrganisation(nomination.ownerId);
   expect(entries.filter(({ award }) => award === "MERIT_PROVINCE")).toHaveLength(1);
@@ -84,6 +88,16 @@ it("finishes an interrupted recording, and enters the award once", async () => {
     { submission: { id }, answers: [{ state: "recorded" }] },
   ]);
   expect(await deps.submissions.listSentForYear("lm-kon-tum", 2021)).toEqual([]);
+});
+
+it("keeps a proposal whose sending was interrupted on the sender's home page", async () => {
+  const nomination = await deps.saveAtDispatch({ id: anId("n", 9) });
+  const id = await deps.drawProposal("lan", nomination, { number: "9", addressee });
+  vi.spyOn(deps.nominations, "save").mockRejectedValueOnce(new Error("interrupted"));
+  await expect(send("lan", id)).rejects.toThrow("interrupted");
+  expect(await listKinds("lan")).toContain("unfinishedPaper");
+  await deps.request("lan", id, { fields: {} });
+  expect(await listKinds("lan")).not.toContain("unfinishedPaper");
 });
 
 const pack = (id: string, part: number) =>
