@@ -134,6 +134,8 @@ export type SeatingStore = {
     round: number,
     memberId: string,
   ) => Promise<Mandate | undefined>;
+  /** Whether a person has some member's mandate. */
+  readonly isDeputy: (sessionId: Id, round: number, personId: string) => Promise<boolean>;
   /** Finds the record of who took over a member's seat. */
   readonly findSuccession: (
     sessionId: Id,

@@ -36,6 +36,7 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
   providers.seatChanges,
+  providers.seating,
   providers.sessions,
   providers.taskSources,
 ];

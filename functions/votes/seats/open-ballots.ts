@@ -31,15 +31,13 @@ export async function listOpenBallots(
 
 /** Finds an open session in which a person votes as somebody's deputy. */
 export async function findVoteAsDeputy(
-  { clock, taskSources }: Pick<Deps, "clock" | "taskSources">,
-  { id, email }: Person,
+  { seating, sessions }: Pick<Deps, "seating" | "sessions">,
+  { id: personId }: Person,
 ): Promise<OpenVote | undefined> {
-  const links = (await taskSources.listLinksSentTo(email, clock.now())).filter(
-    ({ personId, deputyFor }) => personId === id && deputyFor !== undefined,
+  const open = (await sessions.listUnfinished()).filter(({ state }) => state === "open");
+  const isDeputy = await Promise.all(
+    open.map(({ id, round }) => seating.isDeputy(id, round, personId)),
   );
-  const heads = await Promise.all(
-    links.map(({ subjectId }) => taskSources.findSessionHead(subjectId)),
-  );
-  const session = heads.find((head) => head?.state === "open");
+  const session = open.find((_session, index) => isDeputy[index]);
   return session && { title: session.title, closesAt: session.closesAt };
 }

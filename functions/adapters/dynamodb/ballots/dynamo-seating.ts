@@ -94,6 +94,9 @@ export const dynamoSeating = (ballotTable: BallotTable, workTable: string): Seat
     findMandate: (sessionId, round, memberId) =>
       getBoxItem(ballotTable, Mandate, boxKeys(sessionId, round).mandate(memberId)),
 
+    isDeputy: async (sessionId, round, personId) =>
+      (await ballotTable.read(boxKeys(sessionId, round).deputy(personId))) !== undefined,
+
     findSuccession: (sessionId, round, memberId) =>
       getBoxItem(ballotTable, Succession, boxKeys(sessionId, round).succession(memberId)),
 
