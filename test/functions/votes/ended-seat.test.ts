@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from "vitest";
 import { openOwnBallot } from "../../../functions/votes/ballot/open-own-ballot.ts";
+import { notifyCancellation } from "../../../functions/votes/results/notify-voters.ts";
 import { inviteVoters } from "../../../functions/votes/session/open/invite-voters.ts";
 import { showSession } from "../../../functions/votes/session/view/show-session.ts";
 import { showHome } from "../../../functions/work/home/show-home.ts";
@@ -57,6 +58,14 @@ it("tells them the result without pointing to their dead link", async () => {
   const mentionsLink = (id: string) =>
     sentTo(id, "result-told")[0]?.text.includes("Đường dẫn bỏ phiếu");
   expect([mentionsLink("can-bo-2"), mentionsLink("can-bo-3")]).toEqual([false, true]);
+});
+
+it("sends them no link to a cancelled session, whose page they may not open", async () => {
+  await start();
+  await notifyCancellation(deps, (await deps.sessions.find(deps.sessionId))!);
+  const hasLink = (id: string) =>
+    sentTo(id, "session-cancelled").some(({ text }) => text.includes("/sessions/"));
+  expect([hasLink("can-bo-2"), hasLink("can-bo-3")]).toEqual([false, true]);
 });
 
 it("offers to name a stand-in only to those who can", async () => {
