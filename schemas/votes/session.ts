@@ -47,7 +47,7 @@ export type Voter = z.infer<typeof Voter>;
 /** A change that may have put a voter's ballot into other hands. */
 const VoterChange = z.object({
   name: z.string(),
-  kind: z.enum(["address", "appointed", "colleague-left"]),
+  kind: z.enum(["address", "appointed", "left", "colleague-left"]),
   day: LocalDate,
   /** The names of who made it and who approved it. Empty for a registry file. */
   by: z.array(z.string()),
@@ -215,7 +215,7 @@ export type SessionSummary = z.infer<typeof SessionSummary>;
 export const Session = SessionSummary.extend({
   electorate: z.array(Voter).min(1),
   candidates: z.array(Candidate).min(1),
-  /** The changes of the 30 days before the list was fixed. Absent before data format 6. */
+  /** The changes from 30 days before the call until the count. Absent before data format 6. */
   voterChanges: z.array(VoterChange).optional(),
   /** The alliance that led the cluster when the list was fixed. Older sessions lack this. */
   leader: z.object({ organisationId: Slug, province: z.string() }).optional(),

@@ -11,10 +11,16 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { recordWithdrawals, type WithdrawalDeps } from "../../votes/results/record-withdrawals.ts";
+import {
+  refreshVoterChanges,
+  type VoterChangeDeps,
+} from "../../votes/seats/changed-voters/refresh-voter-changes.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 import { followTieBreakerSeat } from "../../votes/tie/tie-breaker.ts";
 
-type SessionDeps = WithdrawalDeps & Pick<Deps, "executions" | "links" | "publicUrl">;
+type SessionDeps = WithdrawalDeps &
+  VoterChangeDeps &
+  Pick<Deps, "executions" | "links" | "publicUrl">;
 
 /**
  * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and
@@ -35,6 +41,9 @@ export async function reconcileSessions(
 
 const reconcileSession = async (deps: SessionDeps, id: Id): Promise<boolean> => {
   const { sessions, executions, clock } = deps;
+  // A session of an earlier release has no list of changed voters.
+  const listed = await sessions.find(id);
+  if (listed && !listed.voterChanges) await refreshVoterChanges(deps, [listed]);
   const stored = await sessions.find(id);
   // The session may have finished since it was listed.
   if (!stored || stored.done) return false;

@@ -10,6 +10,7 @@ import { addSeconds, toLocalDate, isInForce } from "../../../schemas/values/date
 import { routes } from "../../../schemas/routes/routes.ts";
 import { step } from "../../platform/step.ts";
 import { hasSignedIn } from "../../auth/start-web-session.ts";
+import { refreshVoterChanges } from "../../votes/seats/changed-voters/refresh-voter-changes.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
 import { firstAdministratorMail } from "./first-administrator.mails.ts";
 
@@ -29,6 +30,8 @@ const dependencies = [
   providers.publicUrl,
   providers.random,
   providers.registry,
+  providers.seatChanges,
+  providers.sessions,
   providers.webSessions,
 ];
 
@@ -40,6 +43,7 @@ export async function loadRegistry(
   { firstAdministrator: email, ...file }: z.output<typeof LoadRegistryInput>,
 ): Promise<LoadedRegistryCounts> {
   await deps.importRegistryFile(file);
+  if (file.people.length > 0) await refreshVoterChanges(deps, await deps.sessions.listUnfinished());
   return {
     organisations: file.organisations.length,
     people: file.people.length,

@@ -1,6 +1,7 @@
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { inviteAtNewAddress } from "../../votes/seats/invite-at-new-address.ts";
+import { refreshVoterChangesAtSeats } from "../../votes/seats/changed-voters/refresh-voter-changes.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatChangeContext } from "../../ports/registry/seat-log.ts";
 import { forwardPendingWork } from "./forward-pending-work.ts";
@@ -64,14 +65,15 @@ export function saveCorrection(
  * the new one, because links sent to the old one are void. Idempotent.
  */
 export async function followUpOnCorrection(
-  deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links">,
+  deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "seatChanges">,
   correction: PersonCorrection,
 ): Promise<void> {
   const { was, now, occasion } = correction;
   await deps.mailer.sendQueued(...recordCorrectedMails(correction));
   if (was.email === now.email) return;
-  for (const seat of await deps.registry.listSeatsByPerson(now.id, toLocalDate(deps.clock.now())))
-    await forwardPendingWork(deps, seat, now, `c${occasion}`);
+  const seats = await deps.registry.listSeatsByPerson(now.id, toLocalDate(deps.clock.now()));
+  await refreshVoterChangesAtSeats(deps, seats);
+  for (const seat of seats) await forwardPendingWork(deps, seat, now, `c${occasion}`);
   await inviteAtNewAddress(deps, now.id, occasion);
   await resendMovedLinks(deps, now, was.email, occasion);
 }

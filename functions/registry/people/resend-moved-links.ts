@@ -1,6 +1,8 @@
 import type { Link } from "../../../schemas/auth/link.ts";
-import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import type { Person, PersonRole, RoleName, Seat } from "../../../schemas/registry/registry.ts";
 import { resentLinkMail } from "../../auth/resent-link.mails.ts";
+import { loadRecusalCheck } from "../../nominations/stages/recusals.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { selectCurrentLinks } from "../../work/records/current-links.rules.ts";
@@ -51,12 +53,66 @@ export async function resendLinksOfSeat(
   await resendLinks(deps, person, open, organisationId, { organisationId });
 }
 
+const askedRoles: readonly RoleName[] = ["officer", "reviewer", "cluster-voter"];
+
+/**
+ * Emails a seat's new holder links for the open requests that went to its other holders, present or
+ * former. Idempotent.
+ */
+export async function forwardOpenRequests(
+  deps: ResendDeps,
+  { role, organisationId }: Seat,
+  newHolder: Person,
+): Promise<void> {
+  if (!askedRoles.includes(role)) return;
+  const { registry, taskSources, clock } = deps;
+  const terms = (await registry.listSeatsByOrganisation(organisationId)).filter(
+    (term) => term.role === role,
+  );
+  const holders = await registry.findPeople([...new Set(terms.map(({ personId }) => personId))]);
+  const sent = await mapInBatches(holders, ({ email }) =>
+    taskSources.listLinksSentTo(email, clock.now()),
+  );
+  const requests = sent.flat().filter(({ purpose }) => requestPurposes.includes(purpose));
+  const own = selectCurrentLinks(
+    requests.filter(({ personId }) => personId === newHolder.id),
+    terms,
+  );
+  const missing = selectCurrentLinks(requests, terms).filter(
+    ({ purpose, subjectId, occasion }) =>
+      !own.some(
+        (one) => one.purpose === purpose && one.subjectId === subjectId && one.occasion >= occasion,
+      ),
+  );
+  const answerable = await mapInBatches(missing, async (link) =>
+    (await mayAnswer(deps, link, newHolder)) ? [link] : [],
+  );
+  const { id: personId, email } = newHolder;
+  await resendLinks(deps, newHolder, answerable.flat(), personId, { personId, email });
+}
+
+/** Applies the conflicts of interest by which the first recipients were chosen. */
+async function mayAnswer(
+  deps: ResendDeps,
+  { purpose, subjectId }: Link,
+  person: Person,
+): Promise<boolean> {
+  if (purpose === "question") return true;
+  const nomination = await deps.nominations.find(subjectId);
+  if (!nomination) return false;
+  if (purpose === "scores")
+    return !(await loadRecusalCheck(deps, nomination, "cluster-vote"))(person);
+  const writer =
+    nomination.writing && (await deps.registry.findPerson(nomination.writing.personId));
+  return writer !== undefined && areIndependent(writer, person, deps.clock.now());
+}
+
 async function resendLinks(
   deps: ResendDeps,
   person: Person,
   links: readonly Link[],
   occasion: string,
-  changes: Partial<Pick<Link, "organisationId">> = {},
+  changes: Partial<Pick<Link, "email" | "organisationId" | "personId">> = {},
 ): Promise<void> {
   const now = deps.clock.now();
   await mapInBatches(links, async ({ subjectId, purpose, hash }) => {

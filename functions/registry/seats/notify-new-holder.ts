@@ -3,10 +3,11 @@ import type { Person, RoleName } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { forwardPendingWork } from "../people/forward-pending-work.ts";
+import { forwardOpenRequests } from "../people/resend-moved-links.ts";
 import type { DailyDigestDeps } from "../../work/digest/send-digest.ts";
 
 /** Dependencies for sending a newly appointed holder their pending work. */
-export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions">;
+export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links">;
 
 /**
  * Notifies a newly appointed holder of the work pending for their roles, which may have arrived
@@ -37,5 +38,6 @@ export async function notifyNewHolder(
           holderIds.includes(personId),
       );
     await forwardPendingWork(deps, seat, newHolder, undefined, isUnassigned);
+    await forwardOpenRequests(deps, seat, newHolder);
   }
 }

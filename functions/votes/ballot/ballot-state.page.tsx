@@ -11,6 +11,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
+import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
 import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
 import { receiptMessages } from "./receipts/receipts.messages.ts";
 import { finalResults, describeResult } from "../results/results.rules.ts";
@@ -109,6 +110,7 @@ export const BallotStatePage = (props: Props) => {
       ) : (
         <p>{status === "closed" ? messages.result : messages.until(closesAt)}</p>
       )}
+      <ChangedVoters voterChanges={session.voterChanges} />
       {status !== "closed" && <RequestLinks session={session} />}
       {namesContact(status) && (
         <p>

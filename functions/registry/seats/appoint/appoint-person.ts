@@ -29,6 +29,7 @@ const dependencies = [
   providers.clock,
   providers.decisions,
   providers.hasher,
+  providers.links,
   providers.mailer,
   providers.mailRecords,
   providers.nominations,

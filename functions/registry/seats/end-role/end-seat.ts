@@ -5,6 +5,10 @@ import { dayBefore, toLocalDate } from "../../../../schemas/values/dates.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import type { SeatHolder } from "../../../ports/registry/registry.ts";
 import type { Precondition } from "../../../ports/registry/seat-log.ts";
+import {
+  refreshVoterChangesAtSeats,
+  type VoterChangeDeps,
+} from "../../../votes/seats/changed-voters/refresh-voter-changes.ts";
 import { seatEndedMail } from "./ending.mails.ts";
 import { type StallDeps, recordStallsAtSeats } from "../../../work/stalls/record-stalls.ts";
 
@@ -23,7 +27,7 @@ type EndSeatInput = {
  * Throws `IllegalMove` if the seat has already ended or been handed over.
  */
 export async function endSeat(
-  deps: StallDeps & Pick<Deps, "mailer">,
+  deps: StallDeps & VoterChangeDeps & Pick<Deps, "mailer">,
   { holding, until, reason, actor, proposal, precondition }: EndSeatInput,
 ): Promise<void> {
   const { registry, clock, mailer } = deps;
@@ -46,5 +50,6 @@ export async function endSeat(
     { actor, facts, proposal, mails, precondition },
   );
   await mailer.sendQueued(...mails);
+  await refreshVoterChangesAtSeats(deps, [role]);
   if (lastDay === yesterday) await recordStallsAtSeats(deps, [role]);
 }

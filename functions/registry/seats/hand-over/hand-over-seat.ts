@@ -10,6 +10,8 @@ import type { SeatHolder } from "../../../ports/registry/registry.ts";
 import type { Precondition } from "../../../ports/registry/seat-log.ts";
 import { termEndingBefore, successorTerm } from "./hand-over.rules.ts";
 import { type ForwardedWork, forwardPendingWork } from "../../people/forward-pending-work.ts";
+import { forwardOpenRequests } from "../../people/resend-moved-links.ts";
+import { refreshVoterChangesAtSeats } from "../../../votes/seats/changed-voters/refresh-voter-changes.ts";
 import { handOverMails } from "../seat-changes.mails.ts";
 import type { DailyDigestDeps } from "../../../work/digest/send-digest.ts";
 
@@ -93,11 +95,14 @@ export const seatChangeLogFacts = (
  * successor. Idempotent.
  */
 export async function followUpOnHandOver(
-  deps: DailyDigestDeps & Pick<Deps, "ballotBoxes" | "decisions" | "seating">,
+  deps: DailyDigestDeps &
+    Pick<Deps, "ballotBoxes" | "decisions" | "hasher" | "links" | "seatChanges" | "seating">,
   { seat, from, next, by, occasion }: CompletedHandOver,
 ): Promise<ForwardedWork> {
   await deps.mailer.send(...(await buildHandOverMails(deps, { seat, from, next, occasion })));
   const work = await forwardPendingWork(deps, seat, next);
   await handOverSeatInSessions(deps, { seat, from: from.id, next, by });
+  await refreshVoterChangesAtSeats(deps, [seat]);
+  await forwardOpenRequests(deps, seat, next);
   return work;
 }

@@ -27,6 +27,7 @@ const dependencies = [
   providers.clock,
   providers.decisions,
   providers.hasher,
+  providers.links,
   providers.mailer,
   providers.mailRecords,
   providers.nominations,

@@ -5,11 +5,12 @@ const days = seatRules.coolingOffDays;
 
 export const changedVoterMessages = defineMessages({
   vi: {
-    title: `Thay đổi về người bỏ phiếu trong ${days} ngày trước phiên`,
+    title: `Thay đổi về người bỏ phiếu trong phiên và ${days} ngày trước đó`,
     count: (count: number) => `${count} thay đổi`,
     kinds: {
       address: "đổi địa chỉ thư",
       appointed: "nhận vai trò",
+      left: "thôi giữ vai trò",
       "colleague-left": "một cán bộ khác của đơn vị thôi giữ vai trò",
     },
     by: (name: string) => `do ${name} ghi`,
@@ -18,11 +19,12 @@ export const changedVoterMessages = defineMessages({
     advice: "Nếu thấy điều gì không đúng, xin gọi số điện thoại ở cuối trang.",
   },
   en: {
-    title: `Changes to voters in the ${days} days before the session`,
+    title: `Changes to voters during the session and the ${days} days before`,
     count: (count) => (count === 1 ? "1 change" : `${count} changes`),
     kinds: {
       address: "email address changed",
       appointed: "appointed",
+      left: "left the role",
       "colleague-left": "another officer of the unit left the role",
     },
     by: (name) => `entered by ${name}`,

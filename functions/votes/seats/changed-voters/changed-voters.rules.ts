@@ -10,7 +10,7 @@ export type FoundChange = Omit<VoterChange, "by"> & { readonly byIds: readonly s
 
 /**
  * Lists what may have put each voter's ballot into other hands since a day: their appointment, a
- * change of their address, or the end of a colleague's term. `log` reaches back to that day.
+ * change of their address, or the end of their or a colleague's term. `log` reaches back to that day.
  */
 export function findVoterChanges(
   voters: readonly Voter[],
@@ -51,7 +51,9 @@ function classify(
   if (kind === "loaded" && facts["readdressed"]?.split(" ").includes(personId)) return "address";
   // The term of a unit that joined names nobody who gave it.
   if (kind === "added" && facts["to"] === personId) return "appointed";
-  // A unit's vote falls to its next officer. Any other seat has a ballot for each holder.
   const isAtSeat = facts["role"] === role && facts["organisation"] === organisationId;
-  return kind === "ended" && role === "officer" && isAtSeat ? "colleague-left" : undefined;
+  if (kind !== "ended" || !isAtSeat) return undefined;
+  if (facts["from"] === personId) return "left";
+  // A unit's vote falls to its next officer. Any other seat has a ballot for each holder.
+  return role === "officer" ? "colleague-left" : undefined;
 }

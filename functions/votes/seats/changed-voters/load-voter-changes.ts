@@ -10,13 +10,16 @@ const eventsPerPage = 500;
 /** A proposal precedes its approval by up to five working days, which may span Tết. */
 const proposalDays = 21;
 
-/** Loads the recent changes to the voters of a session that is about to be stored. */
+export const startOfReview = (calledAt: Instant): Instant =>
+  addSeconds(calledAt, -seatRules.coolingOffDays * 86_400);
+
+/** Loads the changes to a session's voters, by default those of one that is being called. */
 export async function loadVoterChanges(
   deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
   voters: readonly Voter[],
+  since: Instant = startOfReview(deps.clock.now()),
 ): Promise<VoterChange[]> {
-  const { clock, registry } = deps;
-  const since = addSeconds(clock.now(), -seatRules.coolingOffDays * 86_400);
+  const { registry } = deps;
   const organisationIds = [...new Set(voters.map(({ organisationId }) => organisationId))];
   const [log, ...terms] = await Promise.all([
     loadLogSince(deps, addSeconds(since, -proposalDays * 86_400)),

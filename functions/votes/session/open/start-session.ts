@@ -61,11 +61,7 @@ export function openSession(
         await attachPastAwards(deps, prepared.session.candidates, selected.nominations),
       );
       const voterChanges = await loadVoterChanges(deps, prepared.session.electorate);
-      const complete = {
-        ...prepared.session,
-        candidates,
-        ...(voterChanges.length > 0 && { voterChanges }),
-      };
+      const complete = { ...prepared.session, candidates, voterChanges };
       const session = await tryStoreSession(deps, complete, selected);
       if (session) return startWorkflow(deps, session, input);
       throw new StaleWrite(

@@ -1,4 +1,6 @@
 import { afterEach, expect, it } from "vitest";
+import { reconcileSessions } from "../../../../functions/desk/sweep/reconcile-workflows.ts";
+import { loadRegistry } from "../../../../functions/registry/import/load-registry.ts";
 import { correctPerson } from "../../../../functions/registry/people/correct-person.ts";
 import { appointPerson } from "../../../../functions/registry/seats/appoint/appoint-person.ts";
 import { endRole } from "../../../../functions/registry/seats/end-role/end-role.ts";
@@ -9,6 +11,7 @@ import { nameDeputy } from "../../../../functions/votes/ballot/deputy/give-manda
 import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import { showHome } from "../../../../functions/work/home/show-home.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { sessionOpeningDigest } from "../../../../schemas/rules/votes/session-digests.rules.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
@@ -85,10 +88,11 @@ it("asks another reviewer of the province, but not the proposer's stand-in", asy
   expect(seats.approversAsked().slice(3)).toContain("lan");
 });
 
-it("needs approval for the address of a deputy", async () => {
+it("needs approval for the address of a deputy, before any index shows the mandate", async () => {
   await openVote();
   const session = (await deps.sessions.find(deps.sessionId))!;
   const deputy = { name: "Người pho-3", position: "Phó giám đốc", email: "pho-3@mau.example" };
+  await deps.holdIndexes();
   await nameDeputy(deps, session, session.electorate[2]!, deputy);
   await correct("lan", "pho-3");
   expect(await emailOf("pho-3")).toBe(deputy.email);
@@ -153,4 +157,44 @@ it("shows every member who changed which voters in the 30 days before", async ()
     expect(text).toContain("Người can-bo-5: đổi địa chỉ thư, 10/10/2022, theo tệp danh bạ");
     expect(text).not.toContain("Người can-bo-1: ");
   }
+});
+
+const readBallot = async (personId: string) =>
+  parsePage(await castBallot(deps, aBallotRequest(deps.mailedTokens("ballot", personId)[0]!))).text;
+const loadSession = async () => (await deps.sessions.find(deps.sessionId))!;
+
+it("shows the changes during the vote, also to a member who has voted, under the same opening digest", async () => {
+  await openVote();
+  const opened = await loadSession();
+  await deps.cast(5, [1], () => true);
+  await correct("lan", "can-bo-2", "khac@mau.example");
+  await seats.answer("desk", "agreed");
+  expect(await readBallot("can-bo-3")).toMatch(
+    /Người can-bo-2: đổi địa chỉ thư, 10\/10\/2022, do Y Lan ghi, [^,]+ đồng ý/u,
+  );
+  await handOver(4, "can-bo-4");
+  await seats.answer("lan", "agreed");
+  expect(await readBallot("can-bo-3")).toContain("Lê Mới: nhận vai trò, 10/10/2022, do Trần Quản");
+  await end(3, "can-bo-3");
+  await seats.answer("desk", "agreed");
+  expect(await readBallot("can-bo-5")).toContain("Người can-bo-3: thôi giữ vai trò, 10/10/2022");
+  const moved = { ...deps.viewer("can-bo-1").person, email: "tep@mau.example" };
+  await loadRegistry(deps, RegistryFile.parse({ people: [moved] }));
+  expect(await readBallot("can-bo-5")).toContain("Người can-bo-1: đổi địa chỉ thư");
+
+  const session = await loadSession();
+  expect(session.voterChanges).toHaveLength(4);
+  expect(sessionOpeningDigest(session, deps.hasher)).toBe(
+    sessionOpeningDigest(opened, deps.hasher),
+  );
+});
+
+it("lists the changes of a session that an earlier release opened, at the next sweep", async () => {
+  await start();
+  await correct("lan", "can-bo-2");
+  await deps.openVote("lan", [1]);
+  const { voterChanges: _absent, ...older } = await loadSession();
+  await deps.sessions.save(older);
+  await reconcileSessions(deps);
+  expect(await readBallot("can-bo-3")).toContain("Người can-bo-2: đổi địa chỉ thư");
 });

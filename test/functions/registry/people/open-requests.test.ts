@@ -1,0 +1,92 @@
+import { afterEach, expect, it } from "vitest";
+import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
+import { appointPerson } from "../../../../functions/registry/seats/appoint/appoint-person.ts";
+import { endRole } from "../../../../functions/registry/seats/end-role/end-role.ts";
+import { handOverRole } from "../../../../functions/registry/seats/hand-over/hand-over-role.ts";
+import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
+import { aBloc, blocFixture, type BlocFixture, range } from "../../../support/bloc-fixture.ts";
+import { sampleCriteria } from "../../nominations/scores/scale-fixture.ts";
+
+let deps: BlocFixture;
+afterEach(() => deps.close());
+
+const due = "2022-10-20T10:00:00.000Z";
+const newcomer = { name: "Lê Mới", email: "moi@mau.example" };
+
+/** Unit 1 has a question about its dossier, whose scores unit 2 must check. */
+async function start() {
+  deps = await blocFixture({ units: 5, blocs: [aBloc(1, range(1, 5))] });
+  await deps.nominate(1);
+  const before = await deps.findNomination(1);
+  const self = { points: 55, reached: "72", evidence: "Sổ" };
+  const at = deps.clock.now();
+  const lines = [{ criterion: sampleCriteria[0]!, self }];
+  await deps.nominations.save({
+    before,
+    after: { ...before, scoreSheet: { at, lines, check: { allianceId: "mau-2", due } } },
+    events: [
+      { kind: "question-asked", at, actor: { kind: "system" }, facts: { question: "Số liệu?" } },
+    ],
+  });
+  for (const [unit, purpose] of [
+    [1, "question"],
+    [2, "scores"],
+  ] as const)
+    await deps.tokenOf({
+      purpose,
+      subjectId: before.id,
+      occasion: before.dossierVersion,
+      role: "officer",
+      organisationId: `mau-${unit}`,
+      personId: `can-bo-${unit}`,
+      email: `can-bo-${unit}@mau.example`,
+      expires: due,
+    });
+}
+
+const post = (unit: number, fields: Record<string, string>) =>
+  deps.request(
+    "admin",
+    "/",
+    { reason: "Đổi cán bộ", role: "officer", from: `can-bo-${unit}`, ...fields },
+    { organisation: `mau-${unit}`, role: "officer" },
+  );
+
+/** The kinds of the newcomer's tasks, and whether each of the emailed links of one purpose works. */
+async function readRequests(purpose: "question" | "scores", email = newcomer.email) {
+  const person = (await deps.registry.findPersonByEmail(email))!;
+  const seats = await deps.registry.listSeatsByPerson(person.id, "2022-10-10");
+  const { rows } = await loadTasks(deps, { person, seats });
+  const links = await Promise.all(
+    deps.mailedTokens(purpose, person.id).map((token) => resolveLink(deps, token, purpose)),
+  );
+  return {
+    isTask: rows.some(({ kind }) => kind === purpose),
+    links: links.map(({ outcome }) => outcome),
+  };
+}
+
+it.each([
+  [1, "question"],
+  [2, "scores"],
+] as const)("hands unit %i's open %s over with the seat, once", async (unit, purpose) => {
+  await start();
+  await handOverRole(deps, post(unit, newcomer));
+  await handOverRole(deps, post(unit, newcomer));
+  expect(await readRequests(purpose)).toEqual({ isTask: true, links: ["live"] });
+});
+
+it("gives an open question to whoever is appointed to the vacant seat", async () => {
+  await start();
+  await endRole(deps, post(1, { until: "09/10/2022" }));
+  await appointPerson(deps, post(1, newcomer));
+  expect(await readRequests("question")).toEqual({ isTask: true, links: ["live"] });
+});
+
+it("asks no new holder to check the scores of their own other unit", async () => {
+  await start();
+  const { name, email } = deps.viewer("can-bo-1").person;
+  await handOverRole(deps, post(2, { name, email }));
+  expect(await deps.registry.listSeatsByPerson("can-bo-1", "2022-10-10")).toHaveLength(2);
+  expect(await readRequests("scores", email)).toEqual({ isTask: false, links: [] });
+});
