@@ -54,7 +54,7 @@ export function buildMeetingResultMail(facts: MeetingFacts, to: Person): Mail {
   } as const;
   return buildMeetingMail(facts, to, mail, [
     paragraph(
-      `${bloc.name} đã họp bình xét ngày ${formatShortDate(date)}, có ${present}/${members} đơn vị dự. ${confirmed?.name ?? ""}, Liên minh HTX tỉnh, đã đối chiếu với biên bản và xác nhận kết quả:`,
+      `${bloc.name} đã họp bình xét ngày ${formatShortDate(date)}, có ${present}/${members} đơn vị dự. ${confirmed?.name ?? ""} đã đối chiếu với biên bản và xác nhận kết quả:`,
     ),
     {
       kind: "list",

@@ -4,7 +4,7 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 export const blocMeetingMessages = defineMessages({
   vi: {
     record: "Ghi kết quả cuộc họp",
-    lead: "Ghi đúng như biên bản. Ở bước sau, ông/bà gửi biên bản đã ký. Kết quả chỉ được tính khi Liên minh HTX tỉnh xác nhận.",
+    lead: "Ghi đúng như biên bản. Ở bước sau, ông/bà gửi biên bản đã ký. Kết quả chỉ được tính khi có người thứ hai đối chiếu và xác nhận.",
     date: "Ngày họp",
     present: "Số đơn vị dự họp",
     presentHint: (quorum: number, members: number) =>
@@ -57,7 +57,7 @@ export const blocMeetingMessages = defineMessages({
   },
   en: {
     record: "Record a meeting’s result",
-    lead: "Enter what the minutes say. You upload the signed minutes in the next step. The result counts once the provincial alliance confirms it.",
+    lead: "Enter what the minutes say. You upload the signed minutes in the next step. The result counts once a second person has checked and confirmed it.",
     date: "Day of the meeting",
     present: "Units present",
     presentHint: (quorum, members) =>
