@@ -13,6 +13,7 @@ export * from "./providers/maintenance.ts";
 export * from "./providers/nominations.ts";
 export * from "./providers/office-files.ts";
 export * from "./providers/passkeys.ts";
+export * from "./providers/personal-data.ts";
 export * from "./providers/registry.ts";
 export * from "./providers/registry-changes.ts";
 export * from "./providers/sessions.ts";

@@ -45,6 +45,7 @@ import type { NominationStore, PeopleListStore } from "./nominations/nominations
 import type { LastCheckStore, OperationStore, VotingKeyProbe } from "./operation.ts";
 import type { ImportedAwardStore, Registry, RegistryImporter } from "./registry/registry.ts";
 import type { ReportSumStore } from "./reports.ts";
+import type { PersonalDataStore } from "./registry/personal-data.ts";
 import type { RegistrySheetStore, SeatChangeStore } from "./registry/seat-changes.ts";
 import type { SessionStore } from "./votes/sessions.ts";
 import type { SignedCopyChecker, SubmissionStore } from "./nominations/submissions.ts";
@@ -104,6 +105,7 @@ export type Deps = {
   readonly opinionScans: OpinionScanStore;
   readonly passkeys: PasskeyStore;
   readonly packFiles: ArchivePacker;
+  readonly personalData: PersonalDataStore;
   readonly peopleLists: PeopleListStore;
   /** Sleeps for the given time. Used where the response time would otherwise leak information. */
   readonly pause: (milliseconds: number) => Promise<void>;

@@ -22,3 +22,9 @@ export const Objection = ObjectionInput.extend({
   answeredAt: Instant.optional(),
 });
 export type Objection = z.infer<typeof Objection>;
+
+export const objectionAnswerMailId = ({
+  nominationId,
+  number,
+}: Pick<Objection, "nominationId" | "number">): string =>
+  `objection-answered-${nominationId}-${number}`;

@@ -82,6 +82,8 @@ const SeatEventKind = z.enum([
   "appointed",
   "added",
   "corrected",
+  /** Contact data was erased on request. The facts name at most the person's id. */
+  "erased",
   /** A spreadsheet import of cooperatives was committed. */
   "listed",
   /** Alliances merge on a given date. */

@@ -98,6 +98,7 @@ export const routes = {
   registryOrganisation: defineRoute("/registry/organisations/{organisation}"),
   registryOrganisationPeople: defineRoute("/registry/organisations/{organisation}/people"),
   registryPerson: defineRoute("/registry/people/{person}"),
+  registryPersonalData: defineRoute("/registry/personal-data"),
   newRegulation: defineRoute("/registry/regulations/new"),
   registryRegulation: defineRoute("/registry/regulations/{regulation}"),
   registryRequest: defineRoute("/registry/requests/{organisation}"),

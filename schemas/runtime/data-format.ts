@@ -51,6 +51,7 @@ export const migrations = [
   { name: "follow-answers", to: 6, scope: "table" },
   { name: "claim-unique-values", to: 6, scope: "table" },
   { name: "number-nominations", to: 6, scope: "table" },
+  { name: "index-addresses", to: 6, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

@@ -383,6 +383,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
       as: administrator,
     },
     { name: "operation", path: "/registry/operation", as: administrator },
+    { name: "personal-data", path: "/registry/personal-data", as: administrator },
     { name: "hooks", path: "/registry/hooks", as: administrator },
     { name: "hooks-mistaken", path: "/registry/hooks", as: administrator, act: submitConfirmForm },
     { name: "log-of-roles", path: "/registry/log", as: administrator },

@@ -123,6 +123,19 @@ describe("the mailer", () => {
     expect(asked).toBe(1);
   });
 
+  it("sends nothing to a person whose address was erased, and keeps no copy of it", async () => {
+    const to = { personId: "y-xoa", email: "xoa@kon-tum.example" };
+    const person = { id: to.personId, name: "Y Xóa", email: "y-xoa@erased.invalid" };
+    await dynamoWorkTable(stores.tableName).write([
+      { put: { ...keys.person(person.id), ...person } },
+    ]);
+    const before = asked;
+    await mailer.send(aMail("to-erased", to));
+    expect(asked).toBe(before);
+    const record = await recordOf("to-erased");
+    expect([record?.state, record?.waiting]).toEqual(["dropped", undefined]);
+  });
+
   it("sends queued emails and secrets to the current address, but codes and its notice to the given one", async () => {
     const to = { personId: "y-chuyen", email: "cu@kon-tum.example" };
     const titled = (id: string) => aMail(id, { ...to, subject: id });

@@ -87,6 +87,9 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
   "check a receipt": ({ url, sessions, receipt }) =>
     submit(url, undefined, `/receipts?session=${sessions.announced}`, { receipt }),
 
+  "find a person's data": ({ url }) =>
+    submit(url, administrator, "/registry/personal-data", { who: desk }),
+
   "read the API": async ({ url }) => {
     for (const path of ["openapi.json", "awards"])
       await createBrowser(url).download(`/api/v1/${path}`);

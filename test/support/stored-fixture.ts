@@ -18,6 +18,7 @@ import { dynamoOperation } from "../../functions/adapters/dynamodb/dynamo-operat
 import { kmsKeyProbe } from "../../functions/adapters/kms/probe-keys.ts";
 import { dynamoOpinionScans } from "../../functions/adapters/dynamodb/ballots/dynamo-opinion-scans.ts";
 import { dynamoPeopleLists } from "../../functions/adapters/dynamodb/nominations/dynamo-people-lists.ts";
+import { dynamoPersonalData } from "../../functions/adapters/dynamodb/personal-data/dynamo-personal-data.ts";
 import { dynamoEarlierAwards } from "../../functions/adapters/dynamodb/awards/dynamo-earlier-awards.ts";
 import { dynamoImportedAwards } from "../../functions/adapters/dynamodb/awards/dynamo-imported-awards.ts";
 import { dynamoRegistry } from "../../functions/adapters/dynamodb/registry/dynamo-registry.ts";
@@ -185,6 +186,7 @@ export const realStores = (clock: Clock) => {
     pendingHeads: dynamoPendingHeads(table),
     nominations: dynamoNominations(table),
     peopleLists: dynamoPeopleLists(table, clock),
+    personalData: dynamoPersonalData(table, clock),
     registry: dynamoRegistry(table, clock),
     importRegistryFile: createRegistryImporter(table, clock, access),
     importedAwards: dynamoImportedAwards(table, access.check),

@@ -9,6 +9,7 @@ import { addSeconds } from "../../../schemas/values/dates.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { WebSessionStore } from "../../ports/auth.ts";
 import type { Clock, Random } from "../../ports/system.ts";
+import { buildAddressKeys } from "./indexes/address-keys.ts";
 import { sha256Hex, keys } from "./keys.ts";
 import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
 import type { TableWrite } from "./table-writes.ts";
@@ -78,6 +79,7 @@ export const dynamoWebSessions = (
         {
           put: {
             ...keys.webSession(hash),
+            ...buildAddressKeys(email),
             ttl: toEpochSeconds(expires),
             ...session,
             stamp: await stamp(session),

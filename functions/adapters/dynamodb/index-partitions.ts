@@ -34,6 +34,8 @@ export const indexPartitions = {
   placeOfMailAbout: (subjectId: string) => `ABOUT#${subjectId}`,
   placeOfSessions: (seasonId: string) => `SESSIONS#${seasonId}`,
   placeOfDecisions: (seasonId: string) => `DECISIONS#${seasonId}`,
+  /** See `buildAddressKeys`. */
+  queueOfAddress: (email: string) => `ADDRESS#${sha256Hex(email.toLowerCase())}`,
   queueOfAlliances: () => "ALLIANCES",
   /**
    * Officers, of whom there are tens of thousands, have their own partition. All other roles share

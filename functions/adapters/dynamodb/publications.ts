@@ -4,6 +4,7 @@ import { PublishedNomination } from "../../../schemas/nominations/published-nomi
 import type { NominationStore } from "../../ports/nominations/nominations.ts";
 import { objectionsQuery } from "./desk/desk-alerts.ts";
 import { indexPartitions } from "./index-partitions.ts";
+import { buildAddressKeys } from "./indexes/address-keys.ts";
 import { keys } from "./keys.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
@@ -52,6 +53,7 @@ export const buildPublicationWrites = (
 export const buildObjectionWrite = (objection: Objection): TableWrite => ({
   put: {
     ...keys.objection(objection.nominationId, objection.number),
+    ...buildAddressKeys(objection.email),
     ...objection,
     ...(objection.answeredAt === undefined && {
       holderPK: indexPartitions.holderOfDeskAlerts(),

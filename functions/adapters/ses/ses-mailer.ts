@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { type Mail, type MailKind, MailRecord } from "../../../schemas/messaging/mail.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
+import { isErasedAddress } from "../../../schemas/values/erased.ts";
 import { createAtFirstCall } from "../../platform/inject.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -103,12 +104,17 @@ export const sesMailer = (
     if (mail.notBefore !== undefined && mail.notBefore > clock.now()) return true;
     if (clock.now() < pausedUntil || !(await isLive())) return false;
     const record = buildPendingMailRecord(mail, at);
-    const prepared = await issueMailLink(table, deps, await withCurrentAddress(table, mail), at);
+    const addressed = await withCurrentAddress(table, mail);
+    const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
+    if (isErasedAddress(addressed.to.email)) {
+      await mapInBatches([record, ...held], (one) => recordOutcome(one, { state: "dropped" }));
+      return true;
+    }
+    const prepared = await issueMailLink(table, deps, addressed, at);
     if (!prepared) {
       await recordOutcome(record, { state: "dropped" });
       return true;
     }
-    const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
     if (!(await sendViaSes(prepared.mail))) return false;
     const sentAt = clock.now();
     const joined = held.map(({ waiting: _waiting, ...fields }) => ({
@@ -163,7 +169,7 @@ export const sesMailer = (
     },
 
     sendSecret: async (mail, secret) => {
-      if (!(await isLive())) return false;
+      if (isErasedAddress(mail.to.email) || !(await isLive())) return false;
       const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, clock.now());
       await table.write([{ put: buildMailItem(record) }]);
       const sent = await sendViaSes(

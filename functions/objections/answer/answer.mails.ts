@@ -1,6 +1,6 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Objection } from "../../../schemas/nominations/objection.ts";
+import { type Objection, objectionAnswerMailId } from "../../../schemas/nominations/objection.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { awardName, paragraph } from "../../nominations/dossier/nomination.mails.ts";
@@ -18,7 +18,7 @@ export const objectionAnswerMail = (
     readonly finding: ObjectionFinding;
   },
 ): Mail => ({
-  id: `objection-answered-${nomination.id}-${number}`,
+  id: objectionAnswerMailId({ nominationId: nomination.id, number }),
   kind: "objection-answered",
   about: [],
   to: { personId: "objector", name, email },

@@ -66,7 +66,10 @@ export const RegistryPage = (props: Props) => {
           {links.power}
         </a>
         {viewer && findViewerSeat(viewer, ["administrator"]) && (
-          <a href={routes.registryHooks()}>{links.hooks}</a>
+          <>
+            <a href={routes.registryHooks()}>{links.hooks}</a>
+            <a href={routes.registryPersonalData()}>{links.personalData}</a>
+          </>
         )}
       </div>
       {selectedYear && (

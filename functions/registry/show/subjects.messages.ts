@@ -32,6 +32,7 @@ export const subjectMessages = defineMessages({
     links: {
       log: "Nhật ký thay đổi",
       power: "Việc nào cần người thứ hai đồng ý",
+      personalData: "Yêu cầu về dữ liệu cá nhân",
       hooks: "Báo cho phần mềm khác",
       newSeason: "Mở đợt xét mới",
       pledges: "Phát động và đăng ký thi đua",
@@ -89,6 +90,7 @@ export const subjectMessages = defineMessages({
     links: {
       log: "Log of changes",
       power: "Who can do what alone",
+      personalData: "Requests about personal data",
       hooks: "Notify other systems",
       newSeason: "Open a new season",
       pledges: "Launches and pledges",

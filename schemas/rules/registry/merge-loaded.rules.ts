@@ -2,6 +2,7 @@ import type { LocalDate } from "../../primitives.ts";
 import type { PastAward, Person, PersonRole } from "../../registry/registry.ts";
 import type { SeatEvent } from "../../registry/seat-change.ts";
 import { dayBefore, toLocalDate } from "../../values/dates.ts";
+import { withoutContactData } from "./erase-person.rules.ts";
 import { seatsInLog } from "./seat-log.rules.ts";
 
 /**
@@ -23,7 +24,7 @@ export const mergeLoadedRole = (
 };
 
 /**
- * Applies the seat log's corrections to a person from a data file, so that loading an outdated file
+ * Applies the seat log's corrections and erasures to a person from a data file, so that loading an outdated file
  * does not undo them.
  */
 export const mergeLoadedPerson = (
@@ -31,14 +32,16 @@ export const mergeLoadedPerson = (
   log: readonly Pick<SeatEvent, "kind" | "facts">[],
 ): Person =>
   log
-    .filter(({ kind, facts }) => kind === "corrected" && facts["person"] === row.id)
-    .reduce<Person>(
-      (person, { facts }) =>
-        person.name === facts["fromName"] && person.email === facts["fromEmail"]
-          ? { ...person, name: facts["toName"] ?? "", email: facts["email"] ?? "" }
-          : person,
-      row,
-    );
+    .filter(
+      ({ kind, facts }) =>
+        (kind === "corrected" || kind === "erased") && facts["person"] === row.id,
+    )
+    .reduce<Person>((person, { kind, facts }) => {
+      if (kind === "erased") return withoutContactData(person);
+      return person.name === facts["fromName"] && person.email === facts["fromEmail"]
+        ? { ...person, name: facts["toName"] ?? "", email: facts["email"] ?? "" }
+        : person;
+    }, row);
 
 /**
  * Like `mergeLoadedPerson`, for a person to whom the file gives a decision-making seat. An address
@@ -50,6 +53,8 @@ export const mergeLoadedDecisionMaker = (
   log: readonly Pick<SeatEvent, "kind" | "facts">[],
 ): Person => {
   const corrected = mergeLoadedPerson(row, log);
+  if (log.some(({ kind, facts }) => kind === "erased" && facts["person"] === row.id))
+    return corrected;
   const heldSeatAtAddress = seatsInLog(log).some(
     ({ personId, email }) => personId === row.id && email === corrected.email,
   );

@@ -5,6 +5,7 @@ import { linkTokenPlaceholder, type Mail } from "../../../../schemas/messaging/m
 import type { LinkStore } from "../../../ports/auth.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { buildRecipientKeys } from "../desk/task-keys.ts";
+import { buildAddressKeys } from "../indexes/address-keys.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import type { RecordVerifier, RecordSigner } from "../../kms/kms-record-signing.ts";
 import { maxTransactionItems, type TableWrite } from "../table-writes.ts";
@@ -107,6 +108,7 @@ export async function storeLink(
       put: {
         ...keys.link(hash),
         ...buildRecipientKeys(newLink),
+        ...buildAddressKeys(link.email),
         ...newLink,
         stamp: await stamp(signedFields(newLink)),
       },

@@ -1,6 +1,7 @@
 import type { Mail, MailRecord } from "../../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { indexPartitions } from "../index-partitions.ts";
+import { buildMailAddressKeys } from "../indexes/address-keys.ts";
 import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 
@@ -30,6 +31,7 @@ export const buildMailItem = (record: MailRecord) => {
   const mayWait = record.waiting?.mayWait ?? false;
   return {
     ...keys.mail(record.id),
+    ...buildMailAddressKeys(record),
     ...(about !== undefined && {
       placePK: indexPartitions.placeOfMailAbout(about),
       placeSK: `${record.at}#${record.id}`,

@@ -25,6 +25,7 @@ import {
 } from "./to-format-2.ts";
 import type { TableScanner } from "./scan-table.ts";
 import { indexTasks, signImportedAwards } from "./to-format-4.ts";
+import { indexAddresses } from "./index-addresses.ts";
 import { tieAccounts } from "./tie-accounts.ts";
 import { numberNominations } from "./number-nominations.ts";
 
@@ -49,6 +50,7 @@ const implementations: Readonly<
   "follow-answers": followAnswers,
   "claim-unique-values": claimUniqueValues,
   "number-nominations": numberNominations,
+  "index-addresses": indexAddresses,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

@@ -109,6 +109,7 @@ const EventDetail = ({ event, names }: DetailProps) => {
       </>
     );
   }
+  if (event.kind === "erased") return <p>{nameOf(facts["person"])}</p>;
   if (event.kind === "listed") {
     const { provinces = "", added = "", corrected: changed = "", ended = "" } = facts;
     return (

@@ -1,0 +1,88 @@
+import * as z from "zod";
+import { MailRecord } from "../../../../schemas/messaging/mail.ts";
+import { Person } from "../../../../schemas/registry/registry.ts";
+import { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
+import { eraseIfAddress, toErasedAddress } from "../../../../schemas/values/erased.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
+import { buildMailItem } from "../messaging/mail-outbox.ts";
+import { loadSeatEvents } from "../seats/dynamo-seat-log.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+
+const CopyRow = z.looseObject({ PK: z.string(), SK: z.string(), personId: z.string().optional() });
+type CopyRow = z.infer<typeof CopyRow>;
+
+export const listCopies = (table: WorkTable, email: string): Promise<CopyRow[]> =>
+  table.queryAllLagging(CopyRow, {
+    index: "byQueue",
+    partition: indexPartitions.queueOfAddress(email),
+    isRechecked: true,
+  });
+
+export const isObjectionRow = ({ SK }: CopyRow): boolean => SK.startsWith("OBJECTION#");
+
+/**
+ * Blanks the links, web sessions and email records of an address, and for a person with an account
+ * also those of former addresses, and their answered proposals.
+ */
+export async function blankCopies(
+  table: WorkTable,
+  email: string,
+  person: Person | undefined,
+): Promise<void> {
+  const events = person ? await loadSeatEvents(table) : [];
+  const formerAddresses = events.flatMap(({ kind, facts }) =>
+    kind === "corrected" && facts["person"] === person?.id ? (facts["fromEmail"] ?? []) : [],
+  );
+  const proposalIds = new Set(events.flatMap(({ facts }) => facts["proposal"] ?? []));
+  const [current, former, proposals] = await Promise.all([
+    listCopies(table, email),
+    mapInBatches([...new Set(formerAddresses)], (address) => listCopies(table, address)),
+    table.getMany(SeatProposal, [...proposalIds].map(keys.seatProposal)),
+  ]);
+  // An address may have belonged to another account before or since.
+  const ownerIds = new Set(current.flatMap(({ personId }) => personId ?? []));
+  const owners = await table.getMany(Person, [...ownerIds].map(keys.person));
+  const isOthers = ({ personId }: CopyRow) =>
+    personId !== person?.id && owners.some(({ id }) => id === personId);
+  const rows = [
+    ...current.filter((row) => !isOthers(row)),
+    ...former.flat().filter(({ personId }) => personId === person?.id),
+  ].filter((row) => !isObjectionRow(row));
+  const writes = [
+    ...new Map(rows.map((row) => [row.PK, buildBlankWrite(row)])).values(),
+    ...proposals.flatMap((proposal) => (person ? buildProposalWrites(proposal, person.id) : [])),
+  ];
+  await mapInBatches(writes, (write) => table.write([write]));
+}
+
+/** A link's or session's signature covers its address, so the blanked row opens nothing. */
+function buildBlankWrite(row: CopyRow): TableWrite {
+  if (row.SK === "MAIL") {
+    const { waiting: _waiting, name, state, ...record } = MailRecord.parse(row);
+    const ended = state === "pending" ? "dropped" : state;
+    return { put: buildMailItem({ ...record, name: eraseIfAddress(name), state: ended }) };
+  }
+  const { queuePK: _a, queueSK: _b, holderPK: _c, holderSK: _d, ...fields } = row;
+  const email = toErasedAddress(row.personId ?? "unknown");
+  return { put: { ...fields, email, ...(row.SK === "LINK" && { void: "address-changed" }) } };
+}
+
+function buildProposalWrites(
+  { id, to, by, corrects }: SeatProposal,
+  personId: string,
+): TableWrite[] {
+  const blank = <Party extends { readonly name: string }>(party: Party) => ({
+    ...party,
+    name: eraseIfAddress(party.name),
+    email: toErasedAddress(personId),
+  });
+  const set = {
+    ...(to.personId === personId && { to: blank(to) }),
+    ...(to.personId === personId && corrects && { corrects: blank(corrects) }),
+    ...(by.personId === personId && { by: blank(by) }),
+  };
+  return Object.keys(set).length > 0 ? [{ at: keys.seatProposal(id), set, when: "present" }] : [];
+}

@@ -1,0 +1,134 @@
+import { SubjectKey } from "../../schemas/registry/subject-key.ts";
+import { Email } from "../../schemas/primitives.ts";
+import { routes } from "../../schemas/routes/routes.ts";
+import { matchesSearch } from "../../schemas/values/normalise-text.ts";
+import * as providers from "../adapters/providers.ts";
+import { serveForm } from "../platform/forms/serve-form.ts";
+import { type DepsFrom, inject } from "../platform/inject.ts";
+import { type AuthorisedRequest, page } from "../platform/page.ts";
+import { audiences } from "../platform/pure/audiences.ts";
+import { IllegalMove, InvalidInput } from "../platform/pure/errors.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
+import { actorFromSeat } from "../platform/pure/permissions.ts";
+import { downloadReply, htmlReply, type Reply, seeOther } from "../platform/reply.ts";
+import { workDependencies } from "../work/records/work-deps.ts";
+import { buildExport, formatExport } from "./export.rules.ts";
+import { findMatches, findObstacle, loadSubject } from "./load-subject.ts";
+import { erasureForm, searchForm } from "./request-forms.rules.ts";
+import { requestMessages } from "./request.messages.ts";
+import { SearchPage, SubjectPage } from "./request.page.tsx";
+import { listJoinRequests, type Subject } from "./subject.rules.ts";
+
+const dependencies = [
+  ...workDependencies,
+  providers.passkeys,
+  providers.personalData,
+  providers.seatChanges,
+];
+type RequestDeps = DepsFrom<typeof dependencies>;
+
+/** A search by name reads all nominations of each unit. */
+const maxUnits = 10;
+
+/** Even the search is a POST, so that no name or address appears in a URL or its logs. */
+export async function answerRequest(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { form, language } = request;
+  const step = form.get("step");
+  if (step === null) return search(deps, request);
+  const { data: key } = SubjectKey.safeParse(Object.fromEntries(form));
+  if (!key) throw new InvalidInput("The form names no person, address or nominee");
+  const subject = await loadSubject(deps, key);
+  switch (step) {
+    case "show":
+      return showSubject(deps, request, subject);
+    case "text":
+      return download(formatExport(buildExport(subject, language), language), "text/plain", "txt");
+    case "json":
+      return download(
+        JSON.stringify(buildExport(subject, language), undefined, 2),
+        "application/json",
+        "json",
+      );
+    case "erase":
+      return erase(deps, request, subject);
+    default:
+      throw new InvalidInput("Field `step` must be `show`, `text`, `json` or `erase`");
+  }
+}
+
+const download = (text: string, mediaType: string, extension: string): Reply =>
+  downloadReply(
+    new TextEncoder().encode(text),
+    `${mediaType}; charset=utf-8`,
+    `du-lieu-ca-nhan.${extension}`,
+  );
+
+function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { pageContext, language, query, method } = request;
+  const { errors } = requestMessages[language];
+  return serveForm(request, {
+    form: searchForm(language),
+    render: (form) => SearchPage({ form, isErased: method === "GET" && query.has("erased") }),
+    save: async ({ who, unit }, form) => {
+      if (who.includes("@")) {
+        const { data: email } = Email.safeParse(who.toLowerCase());
+        if (email === undefined) return { errors: { who: errors.email } };
+        return showSubject(deps, request, await loadSubject(deps, { email }));
+      }
+      if (unit === undefined) return { errors: { unit: errors.unit } };
+      const byEnd = await deps.registry.searchAllUnits(unit, "end");
+      const [{ units, hasMore }, alliances] = await Promise.all([
+        byEnd.units.length > 0 ? byEnd : deps.registry.searchAllUnits(unit, "anywhere"),
+        deps.registry.listAlliances(),
+      ]);
+      const all = [...units, ...alliances.filter(({ name }) => matchesSearch(name, unit))];
+      if (all.length === 0) return { errors: { unit: errors.unknownUnit } };
+      const searched = all.slice(0, maxUnits);
+      const matches = (await mapInBatches(searched, (one) => findMatches(deps, one, who))).flat();
+      if (matches.length > 0) return htmlReply(pageContext, SearchPage, { form, matches });
+      const isCut = hasMore || all.length > maxUnits;
+      return { errors: isCut ? { unit: errors.manyUnits } : { who: errors.nobody } };
+    },
+  });
+}
+
+async function showSubject(deps: RequestDeps, request: AuthorisedRequest, subject: Subject) {
+  const form = erasureForm(request.language).blank();
+  const obstacle = await findObstacle(deps, subject);
+  return htmlReply(request.pageContext, SubjectPage, { subject, obstacle, form });
+}
+
+async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Subject) {
+  const { key, email, person } = subject;
+  const done = seeOther(`${routes.registryPersonalData()}?erased=1`);
+  const obstacle = await findObstacle(deps, subject);
+  // After an objector's erasure, nothing is stored under the address.
+  if (obstacle === "erased" || (obstacle === "nothing" && "email" in key)) return done;
+  const form = erasureForm(request.language).parse(request.form);
+  if (obstacle !== undefined || email === undefined || !form.values)
+    return htmlReply(
+      request.pageContext,
+      SubjectPage,
+      { subject, obstacle, form },
+      obstacle ? 409 : 422,
+    );
+  await deps.passkeys.remove(subject.passkeys);
+  await deps.personalData.erase({
+    email,
+    person,
+    joinRequests: listJoinRequests(subject),
+    actor: actorFromSeat(request.seat),
+    precondition: async () => {
+      const latest = await findObstacle(deps, await loadSubject(deps, key));
+      if (latest === "seat" || latest === "work")
+        throw new IllegalMove("The person got a seat or work during the erasure");
+    },
+  });
+  return done;
+}
+
+export const handler = page({
+  name: "answer-data-request",
+  for: audiences.administrators,
+  run: inject(dependencies, answerRequest),
+});

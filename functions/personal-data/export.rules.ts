@@ -1,0 +1,111 @@
+import { shortAwardName } from "../../schemas/catalogue/awards.ts";
+import { AwardCodeSchema } from "../../schemas/catalogue-codes.ts";
+import { Instant, type Language, LocalDate } from "../../schemas/primitives.ts";
+import { formatDateTime, formatShortDate } from "../../schemas/values/dates.ts";
+import { isErasedAddress } from "../../schemas/values/erased.ts";
+import { registryMessages } from "../registry/registry.messages.ts";
+import { exportMessages } from "./export.messages.ts";
+import { listJoinRequests, type Subject } from "./subject.rules.ts";
+
+type Labels = (typeof exportMessages)[Language];
+type Entry = Readonly<Partial<Record<keyof Labels["fields"], string | undefined>>>;
+type Export = Readonly<Record<keyof Labels["sections"], readonly Entry[]>>;
+
+/**
+ * Copies named fields only, so a field that a record gains later is not exported by accident.
+ * Links and email records are left out, because they would show who voted.
+ */
+export function buildExport(subject: Subject, language: Language): Export {
+  const { name, email = "", person, terms, passkeys, corrections, objections, awards } = subject;
+  const nameOf = (id: string) => subject.organisations.find((unit) => unit.id === id)?.name ?? id;
+  const isErased = isErasedAddress(email);
+  return {
+    person: [{ name, email: isErased ? undefined : subject.email, phone: person?.phone }],
+    formerDetails: corrections.map(({ at, facts }) => ({
+      name: facts["fromName"],
+      email: facts["fromEmail"],
+      until: at,
+    })),
+    roles: terms.map(({ role, organisationId, from, until }) => ({
+      role: registryMessages[language].roleNames[role],
+      unit: nameOf(organisationId),
+      from,
+      until,
+    })),
+    passkeys: passkeys.map((passkey) => ({ device: passkey.name, at: passkey.addedAt })),
+    joinRequests: listJoinRequests(subject).map(({ joining }) => ({
+      unit: joining?.unit,
+      position: joining?.position,
+      phone: joining?.phone,
+      at: joining?.at,
+      answer: joining?.answer && exportMessages[language].answers[joining.answer.given],
+      reason: joining?.answer?.reason,
+    })),
+    objections: objections.map(({ nominee, text, at, answeredAt, ...objector }) => ({
+      name: objector.name,
+      nominee,
+      text,
+      at,
+      answeredAt,
+    })),
+    nominations: subject.nominations.map(({ nomination, fileNames }) => ({
+      reference: nomination.reference,
+      award: shortAwardName(nomination.award)[language],
+      unit: nameOf(nomination.nominee.organisationId),
+      position: nomination.nominee.position,
+      at: nomination.createdAt,
+      achievements: nomination.achievements,
+      earlierAwards: nomination.earlierAwards,
+      files: fileNames.join("; "),
+      decision: nomination.decisionNumber,
+    })),
+    awards: awards.map(({ award, year, citation, revokedBy }) => ({
+      award: nameAward(award, language),
+      year: String(year),
+      decision: citation,
+      revokedBy,
+    })),
+  };
+}
+
+/** An imported award may have a code that the catalogue lacks. */
+function nameAward(award: string, language: Language): string {
+  const { data: code } = AwardCodeSchema.safeParse(award);
+  return code ? shortAwardName(code)[language] : award;
+}
+
+type LabelledSection = {
+  readonly title: string;
+  readonly entries: readonly (readonly { label: string; value: string }[])[];
+};
+
+/** Labels an export for reading, without its empty sections and fields. */
+export function labelExport(data: Export, language: Language): LabelledSection[] {
+  const { sections, fields } = exportMessages[language];
+  const labels = new Map(Object.entries({ ...fields, ...sections }));
+  const labelOf = (name: string) => labels.get(name) ?? name;
+  return Object.entries(data)
+    .filter(([, entries]) => entries.length > 0)
+    .map(([section, entries]) => ({
+      title: labelOf(section),
+      entries: entries.map((entry) =>
+        Object.entries(entry).flatMap(([name, value]) =>
+          value ? [{ label: labelOf(name), value: formatValue(value, language) }] : [],
+        ),
+      ),
+    }));
+}
+
+function formatValue(value: string, language: Language): string {
+  if (Instant.safeParse(value).success) return formatDateTime(value, language);
+  return LocalDate.safeParse(value).success ? formatShortDate(value) : value;
+}
+
+export function formatExport(data: Export, language: Language): string {
+  const { title, omitted } = exportMessages[language];
+  const sections = labelExport(data, language).flatMap((section) => [
+    `== ${section.title} ==`,
+    ...section.entries.map((rows) => rows.map((row) => `${row.label}: ${row.value}`).join("\n")),
+  ]);
+  return `${[title, ...sections, omitted].join("\n\n")}\n`;
+}

@@ -1,0 +1,132 @@
+import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { matchesSearch } from "../../schemas/values/normalise-text.ts";
+import type { Organisation } from "../../schemas/registry/registry.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
+import type { Deps } from "../ports/deps.ts";
+import { loadTasks } from "../work/records/load-tasks.ts";
+import type { WorkDeps } from "../work/records/work-deps.ts";
+import type { Match } from "./request-forms.rules.ts";
+import {
+  findStoredObstacle,
+  type Obstacle,
+  type Subject
+} from "./subject.rules.ts";
+
+type SubjectDeps = Pick<Deps, "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
+
+const noRecords = {
+  terms: [],
+  organisations: [],
+  passkeys: [],
+  corrections: [],
+  objections: [],
+  nominations: [],
+  awards: [],
+};
+
+/** Lists the people of a unit with this name: its past and present seat holders, and its nominees. */
+export async function findMatches(
+  { registry, nominations }: SubjectDeps,
+  unit: Organisation,
+  name: string,
+): Promise<Match[]> {
+  const [terms, owned, awards] = await Promise.all([
+    registry.listSeatsByOrganisation(unit.id),
+    nominations.listAllByOwner(unit.id),
+    registry.listPastAwards(unit.id),
+  ]);
+  const holders = await registry.findPeople(terms.map(({ personId }) => personId));
+  const nominees = [
+    ...owned.map(({ nominee }) => nominee).filter(({ kind }) => kind === "individual"),
+    ...awards.map(({ nominee, namesake }) => ({ name: nominee, namesake })),
+  ].map(({ name: nominee, namesake = "" }) => ({
+    key: { organisation: unit.id, nominee, namesake },
+    name: namesake === "" ? nominee : `${nominee} (${namesake})`,
+  }));
+  return [
+    ...holders.map((holder) => ({ key: { person: holder.id }, name: holder.name })),
+    ...new Map(nominees.map((nominee) => [nominee.name, nominee])).values(),
+  ]
+    .filter((match) => matchesSearch(match.name, name))
+    .map((match) => ({ ...match, unit: unit.name }));
+}
+
+export async function loadSubject(deps: SubjectDeps, key: SubjectKey): Promise<Subject> {
+  const { registry, personalData } = deps;
+  if ("organisation" in key) return loadNominee(deps, key);
+  const person = await ("person" in key
+    ? registry.findPerson(key.person)
+    : registry.findPersonByEmail(key.email));
+  const email = "email" in key ? (person?.email ?? key.email) : person?.email;
+  if (email === undefined) throw new NotFound("No person has this id");
+  const objections = await personalData.listObjections(email);
+  if (!person) return { ...noRecords, key, name: objections[0]?.name ?? "", email, objections };
+  const [terms, passkeys, events] = await Promise.all([
+    personalData.listTerms(person.id),
+    deps.passkeys.listByPerson(person.id),
+    deps.seatChanges.listEvents(),
+  ]);
+  return {
+    ...noRecords,
+    key: { person: person.id },
+    name: person.name,
+    email,
+    person,
+    terms,
+    organisations: await registry.findOrganisations(terms.map((term) => term.organisationId)),
+    passkeys,
+    corrections: events.filter(
+      ({ kind, facts }) => kind === "corrected" && facts["person"] === person.id,
+    ),
+    objections,
+  };
+}
+
+async function loadNominee(
+  { registry, nominations }: SubjectDeps,
+  key: Extract<SubjectKey, { organisation: string }>,
+): Promise<Subject> {
+  const [unit, owned, awards] = await Promise.all([
+    registry.findOrganisation(key.organisation),
+    nominations.listAllByOwner(key.organisation),
+    registry.listPastAwards(key.organisation),
+  ]);
+  if (!unit) throw new NotFound("No unit has this id");
+  const isSubject = (name: string, namesake = "") =>
+    name === key.nominee && namesake === key.namesake;
+  const own = owned.filter(
+    ({ nominee }) => nominee.kind === "individual" && isSubject(nominee.name, nominee.namesake),
+  );
+  return {
+    ...noRecords,
+    key,
+    name: key.nominee,
+    organisations: [unit],
+    nominations: await mapInBatches(own, async (nomination) => ({
+      nomination,
+      fileNames: (await nominations.listFiles(nomination.id)).map(({ name }) => name),
+    })),
+    awards: awards.filter(({ nominee, namesake }) => isSubject(nominee, namesake)),
+  };
+}
+
+/** Work that needs no seat comes by an emailed link, as for a unit's head or a deputy. */
+export async function findObstacle(
+  deps: SubjectDeps,
+  subject: Subject,
+): Promise<Obstacle | undefined> {
+  const now = deps.clock.now();
+  const stored = findStoredObstacle(subject, toLocalDate(now));
+  if (stored) return stored;
+  const { name, email = "", person = { id: "objector", name, email } } = subject;
+  const [{ rows }, proposals] = await Promise.all([
+    loadTasks(deps, { person, seats: [] }),
+    deps.seatChanges.listPending(),
+  ]);
+  const isInProposal = proposals.some(
+    ({ to, by, expires }) => expires > now && [to.personId, by.personId].includes(person.id),
+  );
+  return rows.length > 0 || isInProposal ? "work" : undefined;
+}

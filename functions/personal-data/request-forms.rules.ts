@@ -1,0 +1,22 @@
+import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
+import type { Language } from "../../schemas/primitives.ts";
+import { field } from "../platform/forms/field.rules.ts";
+import { defineForm } from "../platform/forms/form.rules.ts";
+import { requestMessages } from "./request.messages.ts";
+
+export const searchForm = (language: Language) => {
+  const { who, unit, unitHint } = requestMessages[language];
+  return defineForm(language, {
+    who: field.note({ label: who, maxChars: 200 }),
+    unit: field.optional(
+      field.note({ label: unit, hint: unitHint, maxChars: 200 }),
+    ),
+  });
+};
+
+export const erasureForm = (language: Language) => {
+  const { consent, consentError } = requestMessages[language];
+  return defineForm(language, { consent: field.consent({ label: consent, error: consentError, value: "yes" }) });
+};
+
+export type Match = { readonly key: SubjectKey; readonly name: string; readonly unit: string };

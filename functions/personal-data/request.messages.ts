@@ -1,0 +1,78 @@
+import { defineMessages } from "../platform/messages/catalogue.ts";
+
+export const requestMessages = defineMessages({
+  vi: {
+    title: "Yêu cầu về dữ liệu cá nhân",
+    lead: "Tìm một người để gửi họ bản sao dữ liệu, hoặc xóa địa chỉ thư và số điện thoại của họ. Trước đó, hãy chắc rằng chính người ấy yêu cầu.",
+    who: "Địa chỉ thư hoặc họ tên",
+    unit: "Tên đơn vị",
+    unitHint: "Cần khi tìm theo họ tên.",
+    find: "Tìm",
+    errors: {
+      email: "Địa chỉ thư chưa đúng dạng, ví dụ hoa@htx.vn",
+      unit: "Ghi tên đơn vị của người này",
+      unknownUnit: "Không có đơn vị nào tên như vậy",
+      manyUnits: "Có quá nhiều đơn vị tên như vậy. Hãy ghi tên đầy đủ hơn",
+      nobody: "Đơn vị này không có ai tên như vậy",
+    },
+    matches: "Những người tìm thấy",
+    account: "người giữ vai trò",
+    nominee: "người được đề nghị",
+    open: "Xem dữ liệu",
+    downloadText: "Tải bản để đọc",
+    downloadJson: "Tải bản JSON",
+    eraseTitle: "Xóa dữ liệu liên hệ",
+    consequence:
+      "Địa chỉ thư và số điện thoại sẽ bị xóa, cùng tên ghi trên các ý kiến đã gửi. Phiên đăng nhập, đường dẫn và khóa truy cập của người này hết hiệu lực. Việc này không hoàn tác được.",
+    consent: "Người này đã yêu cầu xóa, và tôi đã đọc những gì còn lại",
+    consentError: "Đánh dấu ô này để xóa",
+    erase: "Xóa địa chỉ thư và số điện thoại",
+    back: "Tìm người khác",
+    erased: "Đã xóa dữ liệu liên hệ",
+    erasedNext:
+      "Hãy báo cho người yêu cầu biết những gì còn lại và vì sao. Nếu sau này khôi phục một bản sao lưu cũ hơn, phải xóa lại.",
+    obstacles: {
+      erased: "Dữ liệu liên hệ của người này đã được xóa.",
+      nothing: "Không có tài khoản hay ý kiến nào ở đây, nên không có dữ liệu liên hệ để xóa.",
+      seat: "Chưa xóa được: người này đang giữ hoặc sắp giữ một vai trò. Hãy chuyển hoặc kết thúc vai trò trước.",
+      work: "Chưa xóa được: còn việc đang chờ người này, hoặc ý kiến, đề nghị liên quan tới họ chưa được trả lời.",
+    },
+  },
+  en: {
+    title: "Requests about personal data",
+    lead: "Find a person to send them a copy of their data, or to erase their email address and phone number. First make sure that the request comes from them.",
+    who: "Email address or name",
+    unit: "Name of the unit",
+    unitHint: "Needed to search by name.",
+    find: "Find",
+    errors: {
+      email: "Enter an email address such as hoa@htx.vn",
+      unit: "Enter the name of this person’s unit",
+      unknownUnit: "No unit has such a name",
+      manyUnits: "Too many units have such a name. Enter more of it",
+      nobody: "Nobody of this unit has such a name",
+    },
+    matches: "People found",
+    account: "role holder",
+    nominee: "nominee",
+    open: "Show the data",
+    downloadText: "Download to read",
+    downloadJson: "Download as JSON",
+    eraseTitle: "Erase contact data",
+    consequence:
+      "The email address and phone number will be erased, as will the name on any objection. This person’s sessions, links and passkeys stop working. This cannot be undone.",
+    consent: "This person has asked for erasure, and I have read what remains",
+    consentError: "Tick this box to erase",
+    erase: "Erase the address and phone number",
+    back: "Find another person",
+    erased: "The contact data was erased",
+    erasedNext:
+      "Tell the person what remains, and why. If an older backup is ever restored, erase the data again.",
+    obstacles: {
+      erased: "This person’s contact data has been erased.",
+      nothing: "There is no account or objection here, so there is no contact data to erase.",
+      seat: "It cannot be erased yet: this person holds a role or is about to. Hand it over or end it first.",
+      work: "It cannot be erased yet: work waits for this person, or an objection or proposal that involves them is unanswered.",
+    },
+  },
+});

@@ -1,0 +1,120 @@
+import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
+import { routes } from "../../schemas/routes/routes.ts";
+import { Button } from "../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../platform/components/forms/confirm-step.tsx";
+import { CsrfField } from "../platform/components/forms/field.tsx";
+import { Layout, PageHead } from "../platform/components/layout.tsx";
+import { Notice } from "../platform/components/notice.tsx";
+import { SummaryList } from "../platform/components/summary-list.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
+import { Form, FormFields, FormProblems } from "../platform/forms/form.page.tsx";
+import type { FormState } from "../platform/forms/form.rules.ts";
+import { exportMessages } from "./export.messages.ts";
+import { buildExport, labelExport } from "./export.rules.ts";
+import { noticeMessages } from "./notice.messages.ts";
+import { ListSection } from "./notice.page.tsx";
+import type { Match } from "./request-forms.rules.ts";
+import { requestMessages } from "./request.messages.ts";
+import type { Obstacle, Subject } from "./subject.rules.ts";
+
+type SearchProps = {
+  readonly form: FormState;
+  readonly matches?: readonly Match[];
+  readonly isErased?: boolean;
+};
+
+export const SearchPage = ({ form, matches = [], isErased = false }: SearchProps) => {
+  const { language } = usePageContext();
+  const messages = requestMessages[language];
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      {isErased && (
+        <Notice kind="done" title={messages.erased}>
+          <p>{messages.erasedNext}</p>
+        </Notice>
+      )}
+      <PageHead title={messages.title} lead={messages.lead} />
+      <Form form={form}>
+        <FormFields form={form} />
+        <Button>{messages.find}</Button>
+      </Form>
+      {matches.length > 0 && <h2>{messages.matches}</h2>}
+      {matches.map(({ key, name, unit }) => (
+        <>
+          <h3>{`${name}, ${"person" in key ? messages.account : messages.nominee}, ${unit}`}</h3>
+          <StepButtons subjectKey={key} labels={{ show: messages.open }} />
+        </>
+      ))}
+      {isErased && <ListSection {...noticeMessages[language].kept} />}
+    </Layout>
+  );
+};
+
+type SubjectProps = {
+  readonly subject: Subject;
+  readonly obstacle: Obstacle | undefined;
+  readonly form: FormState;
+};
+
+export const SubjectPage = ({ subject, obstacle, form }: SubjectProps) => {
+  const { language } = usePageContext();
+  const messages = requestMessages[language];
+  const path = routes.registryPersonalData();
+  return (
+    <Layout title={messages.title}>
+      {obstacle === undefined && <FormProblems form={form} />}
+      <PageHead title={messages.title} caption={subject.name} />
+      {labelExport(buildExport(subject, language), language).map(({ title, entries }) => (
+        <>
+          <h2>{title}</h2>
+          {entries.map((rows) => (
+            <SummaryList rows={rows} />
+          ))}
+        </>
+      ))}
+      <p class="hint">{exportMessages[language].omitted}</p>
+      <StepButtons
+        subjectKey={subject.key}
+        labels={{ text: messages.downloadText, json: messages.downloadJson }}
+      />
+      <ListSection {...noticeMessages[language].kept} />
+      <h2>{messages.eraseTitle}</h2>
+      {obstacle === undefined ? (
+        <ConfirmStep
+          action={path}
+          submitLabel={messages.erase}
+          kind="danger"
+          values={{ ...subject.key, step: "erase" }}
+        >
+          <p>{messages.consequence}</p>
+          <FormFields form={form} />
+        </ConfirmStep>
+      ) : (
+        <p>{messages.obstacles[obstacle]}</p>
+      )}
+      <p>
+        <a href={path}>{messages.back}</a>
+      </p>
+    </Layout>
+  );
+};
+
+type StepButtonsProps = {
+  readonly subjectKey: SubjectKey;
+  readonly labels: Readonly<Record<string, string>>;
+};
+
+const StepButtons = ({ subjectKey, labels }: StepButtonsProps) => (
+  <form method="post" action={routes.registryPersonalData()} class="acts">
+    <CsrfField />
+    {Object.entries(subjectKey).map(([name, value]) => (
+      <input type="hidden" name={name} value={value} />
+    ))}
+    {Object.entries(labels).map(([step, label]) => (
+      <Button kind="secondary" name="step" value={step}>
+        {label}
+      </Button>
+    ))}
+  </form>
+);

@@ -1,0 +1,54 @@
+import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
+import type { Nomination } from "../../schemas/nominations/nomination.ts";
+import type { Objection } from "../../schemas/nominations/objection.ts";
+import type { LocalDate } from "../../schemas/primitives.ts";
+import type { Passkey } from "../../schemas/auth/passkey.ts";
+import type {
+  Organisation,
+  PastAward,
+  Person,
+  PersonRole,
+} from "../../schemas/registry/registry.ts";
+import type { SeatEvent } from "../../schemas/registry/seat-change.ts";
+import { isErasedAddress } from "../../schemas/values/erased.ts";
+import { isListedOrganisation } from "../platform/pure/join-status.ts";
+
+/** The stored records about one person. Some also hold other people's data. */
+export type Subject = {
+  readonly key: SubjectKey;
+  readonly name: string;
+  readonly email?: string | undefined;
+  readonly person?: Person | undefined;
+  readonly terms: readonly PersonRole[];
+  readonly organisations: readonly Organisation[];
+  readonly passkeys: readonly Passkey[];
+  readonly corrections: readonly SeatEvent[];
+  readonly objections: readonly Objection[];
+  readonly nominations: readonly { nomination: Nomination; fileNames: readonly string[] }[];
+  readonly awards: readonly PastAward[];
+};
+
+/** Why contact data cannot be erased now. */
+export type Obstacle = "erased" | "nothing" | "seat" | "work";
+
+export const listJoinRequests = ({ organisations, person }: Subject): Organisation[] =>
+  organisations.filter(({ joining }) => joining && joining.personId === person?.id);
+
+/** An applicant stays the officer of a refused or duplicate request, but that seat has no work. */
+export const holdsSeat = (
+  { terms, organisations }: Pick<Subject, "organisations" | "terms">,
+  today: LocalDate,
+): boolean =>
+  terms.some(({ organisationId, from, until }) => {
+    const unit = organisations.find(({ id }) => id === organisationId);
+    if (unit?.joining?.answer?.settled && !isListedOrganisation(unit)) return false;
+    return until === undefined || (until >= today && until >= from);
+  });
+
+export function findStoredObstacle(subject: Subject, today: LocalDate): Obstacle | undefined {
+  const { email, person, objections } = subject;
+  if (email === undefined || (!person && objections.length === 0)) return "nothing";
+  if (isErasedAddress(email)) return "erased";
+  if (holdsSeat(subject, today)) return "seat";
+  return objections.some(({ answeredAt }) => answeredAt === undefined) ? "work" : undefined;
+}

@@ -1,0 +1,10 @@
+import * as z from "zod";
+import { Email, Slug } from "../primitives.ts";
+
+/** Whom a request for personal data is about: an account, an address without one, or a unit's nominee. */
+export const SubjectKey = z.union([
+  z.object({ person: Slug }),
+  z.object({ email: Email }),
+  z.object({ organisation: Slug, nominee: z.string().max(200), namesake: z.string().max(200) }),
+]);
+export type SubjectKey = z.infer<typeof SubjectKey>;

@@ -1,0 +1,218 @@
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import * as z from "zod";
+import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
+import { indexAddresses } from "../../../functions/adapters/dynamodb/migrations/index-addresses.ts";
+import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
+import { answerRequest } from "../../../functions/personal-data/answer-data-request.ts";
+import { findOrBuildPerson } from "../../../functions/registry/people/find-or-build-person.ts";
+import { localConfig } from "../../../infra/local/host/local-config.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import { aDraft } from "../../support/a-nomination.ts";
+import { aSignedInRequest } from "../../support/a-request.ts";
+import { anId } from "../../support/a-session.ts";
+import { anAuthenticator } from "../../support/an-authenticator.ts";
+import { parsePage } from "../../support/page-reader.ts";
+import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
+import { scanFromStart } from "../../support/scan-from-start.ts";
+import { type StoredFixture, storedFixture } from "../../support/stored-fixture.ts";
+
+let deps: StoredFixture;
+beforeEach(async () => {
+  deps = await storedFixture();
+});
+afterEach(() => deps.close());
+
+const at = "2022-10-03T02:00:00.000Z";
+const table = () => dynamoWorkTable(localConfig.tables.work);
+const post = (fields: Record<string, string>) =>
+  answerRequest(
+    deps,
+    aSignedInRequest(signedInAs("admin"), { method: "POST", form: new URLSearchParams(fields) }),
+  );
+const erase = (key: Record<string, string>) => post({ ...key, step: "erase", consent: "yes" });
+const download = async (key: Record<string, string>, step: string) =>
+  new TextDecoder().decode((await post({ ...key, step })).body as Uint8Array);
+const erasures = async () =>
+  (await deps.seatChanges.listEvents()).filter(({ kind }) => kind === "erased");
+
+async function readTable(): Promise<string> {
+  const rows = [];
+  for await (const page of scanFromStart().pages(z.looseObject({}), { PK: "" })) rows.push(...page);
+  return JSON.stringify(rows);
+}
+
+const endSeatsOf = (id: string) =>
+  deps.importRegistryFile(
+    RegistryFile.parse({
+      roles: signedInAs(id).seats.map((seat) => ({ ...seat, until: "2022-06-30" })),
+    }),
+  );
+
+const objector = "dan@thon1.example";
+const anObjection = {
+  nominationId: anId("n", 1),
+  number: 1,
+  name: "Lê Dân",
+  email: objector,
+  text: "Còn nợ lương.",
+  nominee: "HTX Pô Kô",
+  at,
+};
+/** As an earlier release stored it, and the migration finds it. */
+async function storeObjection(answer: object) {
+  await table().write([{ put: { ...keys.objection(anId("n", 1), 1), ...anObjection, ...answer } }]);
+  await indexAddresses({ table: table(), scanner: scanFromStart() });
+}
+
+describe("export", () => {
+  it("gives a seat holder's own data, as text and as JSON", async () => {
+    await deps.registry.savePhone("hoa", "0912345678");
+    expect(parsePage(await post({ who: "HOA@poko.example" })).text).toContain("HTX Pô Kô");
+    expect(await download({ person: "hoa" }, "text")).toContain("Số điện thoại: 0912345678");
+    const json = await download({ person: "hoa" }, "json");
+    expect(JSON.parse(json)).toMatchObject({ roles: [{ unit: "HTX Pô Kô", from: "2020-01-01" }] });
+    expect(json.match(/[\w.]+@[\w.]+/gu)).toEqual(["hoa@poko.example"]);
+  });
+
+  it("finds a nominee by name and unit, apart from a namesake", async () => {
+    const nominee = { kind: "individual", name: "A Dũng", organisationId: "htx-po-ko" } as const;
+    const drafts = [
+      aDraft({ nominee, achievements: "Trồng sâm." }),
+      aDraft({
+        id: anId("n", 2),
+        nominee: { ...nominee, namesake: "Kế toán" },
+        achievements: "Giữ sổ.",
+      }),
+    ];
+    for (const after of drafts) await deps.nominations.save({ after, events: [] });
+    const found = parsePage(await post({ who: "dung", unit: "po ko" }));
+    expect(found.buttons.filter((label) => label === "Xem dữ liệu")).toHaveLength(2);
+    const text = await download(
+      { organisation: "htx-po-ko", nominee: "A Dũng", namesake: "" },
+      "text",
+    );
+    expect(text).toContain("Trồng sâm.");
+    expect(text).not.toMatch(/Giữ sổ/u);
+  });
+
+  it.each([
+    [{ who: "a@" }, "chưa đúng dạng"],
+    [{ who: "Y Hoa" }, "Ghi tên đơn vị"],
+    [{ who: "Y Hoa", unit: "Không Có" }, "Không có đơn vị nào"],
+    [{ who: "Vô Danh", unit: "Pô Kô" }, "không có ai"],
+  ])("explains the search %j", async (fields, error) => {
+    const reply = await post(fields);
+    expect([reply.status, parsePage(reply).text]).toEqual([422, expect.stringContaining(error)]);
+  });
+});
+
+describe("erasure", () => {
+  it("is refused while a seat is held, and without the tick", async () => {
+    expect((await erase({ person: "lan" })).status).toBe(409);
+    await endSeatsOf("lan");
+    expect((await post({ person: "lan", step: "erase" })).status).toBe(422);
+    expect((await deps.registry.findPerson("lan"))?.email).toBe("lan@kontum.example");
+  });
+
+  it("removes a former holder's address and phone, ends sessions, links and passkeys, and logs once", async () => {
+    const { person } = signedInAs("lan");
+    await deps.registry.savePhone("lan", "0912345678");
+    const credential = anAuthenticator().register("made");
+    await deps.passkeys.register({ personId: "lan", name: "Điện thoại" }, credential, "made");
+    expect(await download({ person: "lan" }, "text")).toContain("Thiết bị: Điện thoại");
+    const cookie = await deps.webSessions.start(person);
+    const token = await deps.issueLink({
+      purpose: "review",
+      subjectId: "lan",
+      occasion: 1,
+      personId: "lan",
+      role: "reviewer",
+      organisationId: "lm-kon-tum",
+      email: person.email,
+      expires: "2023-01-01T00:00:00.000Z",
+    });
+    await endSeatsOf("lan");
+    const replies = await Promise.all([erase({ person: "lan" }), erase({ person: "lan" })]);
+    expect(replies.map(({ status }) => status)).toEqual([303, 303]);
+    expect(await readTable()).not.toMatch(/lan@kontum|0912345678/u);
+    expect([await deps.webSessions.find(cookie), await deps.links.find(token)]).toEqual([
+      undefined,
+      undefined,
+    ]);
+    expect(await deps.passkeys.listByPerson("lan")).toEqual([]);
+    expect((await erasures()).map(({ facts }) => facts)).toEqual([{ person: "lan" }]);
+  });
+
+  it.each(["lan", "council-2"])("frees the address of %s, also after an old file", async (id) => {
+    const { email } = signedInAs(id).person;
+    await endSeatsOf(id);
+    await erase({ person: id });
+    const next = await findOrBuildPerson(deps, { name: "Người Mới", email });
+    await deps.registry.saveEdit(
+      { people: [next] },
+      { kind: "added", actor: { kind: "system" }, facts: {} },
+    );
+    await deps.importRegistryFile(sampleRegistry);
+    expect((await deps.registry.findPerson(id))?.email).toBe(`${id}@erased.invalid`);
+    expect((await deps.registry.findPersonByEmail(email))?.name).toBe("Người Mới");
+  });
+
+  it("is refused while an emailed task waits", async () => {
+    const { email } = signedInAs("lan").person;
+    await endSeatsOf("lan");
+    const draft = aDraft({ head: { name: "Y Lan", email, askedBy: "Y Hoa" } });
+    await deps.nominations.save({ after: draft, events: [] });
+    await deps.issueLink({ purpose: "report", subjectId: draft.id, occasion: 1, personId: "head", role: "officer", organisationId: "htx-po-ko", email, expires: "2023-01-01T00:00:00.000Z" });
+    const reply = await erase({ person: "lan" });
+    expect([reply.status, parsePage(reply).text]).toEqual([409, expect.stringContaining("còn việc đang chờ")]);
+  });
+
+  it("removes a refused applicant's phone, but not a waiting one's", async () => {
+    const person = { id: "mo", name: "Rơ Mơ", email: "mo@iamonong.example" };
+    const joining = {
+      personId: "mo",
+      position: "Giám đốc",
+      phone: "0987654321",
+      unit: "HTX Ia Mơ",
+      at,
+      due: at,
+      version: 1,
+    };
+    const unit = {
+      id: "o-mo",
+      kind: "cooperative" as const,
+      name: "HTX Ia Mơ",
+      province: "Gia Lai",
+      from: "2022-10-03",
+      predecessors: [],
+      sample: false,
+      joining,
+    };
+    const roles = [
+      { role: "officer" as const, organisationId: "o-mo", personId: "mo", from: "2022-10-03" },
+    ];
+    await deps.registry.saveJoinRequest(unit, { people: [person], roles });
+    expect((await erase({ person: "mo" })).status).toBe(409);
+    const answer = {
+      given: "refused",
+      by: { personId: "binh", name: "Bình" },
+      at,
+      settled: true,
+    } as const;
+    await deps.registry.saveJoinRequest({ ...unit, joining: { ...joining, answer, version: 2 } });
+    expect(await download({ person: "mo" }, "text")).toContain("0987654321");
+    expect((await erase({ person: "mo" })).status).toBe(303);
+    expect(await readTable()).not.toMatch(/mo@iamonong|0987654321/u);
+  });
+
+  it("removes an objector's name and address once the objection is answered", async () => {
+    await storeObjection({});
+    expect((await erase({ email: objector })).status).toBe(409);
+    await storeObjection({ answeredAt: at });
+    expect(await download({ email: objector }, "text")).toContain("Còn nợ lương.");
+    expect((await erase({ email: objector })).status).toBe(303);
+    expect((await erase({ email: objector })).status).toBe(303);
+    expect(await readTable()).not.toMatch(/dan@thon1|Lê Dân/u);
+    expect((await erasures()).map(({ facts }) => facts)).toEqual([{}]);
+  });
+});
