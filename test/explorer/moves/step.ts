@@ -8,6 +8,8 @@ const Intent = z.object({
   goal: z.string().optional(),
   /** Values to enter. The goal's form must have the first of these fields. */
   fields: z.record(z.string(), z.array(z.string())).optional(),
+  /** A form with this field, on a page after the goal, is always sent. */
+  confirmedBy: z.string().optional(),
   isDutiful: z.boolean().optional(),
   /** `once` stops after the goal. `later` leaves the form unsent in a tab, and `again-later` sends it first. */
   sending: z.enum(["once", "twice", "later", "again-later"]).optional(),

@@ -91,6 +91,11 @@ const weighUpload = ({ route }: Page) => (route.startsWith("/nominations/{id}") 
 function weighFreely(page: Page, options: (Form | Link)[], intent: Intent, hasSent: boolean) {
   const plainLinks = options.filter((option) => !isForm(option) && option.emphasis === "plain");
   const hasForm = options.some(isForm);
+  const confirmation = options.find(
+    (option) => isForm(option) && option.controls.some(({ name }) => name === intent.confirmedBy),
+  );
+  if (intent.confirmedBy !== undefined)
+    return (option: Form | Link) => Number(option === confirmation);
   return (option: Form | Link): number => {
     if (page.route === "/" || (hasSent && page.route === "/review/{link}")) return 0;
     if (page.route.startsWith("/sign-in") && !hasSent) return 0;

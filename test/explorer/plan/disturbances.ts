@@ -146,6 +146,27 @@ export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false 
         }),
       ),
   ],
+  "erase contact data": [
+    2,
+    (aim) => {
+      const { seat } = aim;
+      const person = findPerson(aim.world, seat?.personId);
+      const path = "/registry/personal-data";
+      // Without the handover, or its approval, the erasure must be refused.
+      const handOver =
+        aim.chooser.chance("handed over", 0.8) && disturbances["hand over a seat"]![1](aim);
+      return (
+        person && [
+          ...(Array.isArray(handOver) ? handOver : []),
+          visit(administrator, path, {
+            goal: path,
+            fields: { who: [person.email], unit: [""], consent: ["yes"] },
+            confirmedBy: "consent",
+          }),
+        ]
+      );
+    },
+  ],
   "name a stand-in": [
     3,
     (aim) =>
