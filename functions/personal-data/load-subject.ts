@@ -8,11 +8,7 @@ import type { Deps } from "../ports/deps.ts";
 import { loadTasks } from "../work/records/load-tasks.ts";
 import type { WorkDeps } from "../work/records/work-deps.ts";
 import type { Match } from "./request-forms.rules.ts";
-import {
-  findStoredObstacle,
-  type Obstacle,
-  type Subject
-} from "./subject.rules.ts";
+import { findStoredObstacle, type Obstacle, type Subject } from "./subject.rules.ts";
 
 type SubjectDeps = Pick<Deps, "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
 

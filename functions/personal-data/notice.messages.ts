@@ -7,7 +7,6 @@ export const noticeMessages = defineMessages({
     holderTitle: "Ai giữ dữ liệu, ở đâu",
     holder: (name: string) => `Đơn vị giữ dữ liệu: ${name}`,
     contact: (contact: string) => `Nơi nhận câu hỏi và yêu cầu: ${contact}`,
-    phone: "Điện thoại giúp đỡ:",
     country: (country: string) => `Nước đặt máy chủ: ${country}`,
     unset: "người vận hành chưa ghi",
     stored: {
@@ -60,7 +59,6 @@ export const noticeMessages = defineMessages({
     holderTitle: "Who holds the data, and where",
     holder: (name: string) => `The data is held by: ${name}`,
     contact: (contact: string) => `Send questions and requests to: ${contact}`,
-    phone: "Help line:",
     country: (country: string) => `Hosting country: ${country}`,
     unset: "not yet stated by the operator",
     stored: {

@@ -15,7 +15,7 @@ export const NoticePage = () => {
         <li>{messages.holder(orUnset(operator?.OPERATOR_NAME))}</li>
         <li>{messages.contact(orUnset(operator?.OPERATOR_CONTACT))}</li>
         <li>
-          {messages.phone} <HelpLine line={helpLine} />
+          <HelpLine line={helpLine} />
         </li>
         <li>{messages.country(orUnset(operator?.HOSTING_COUNTRY))}</li>
       </ul>

@@ -8,15 +8,15 @@ export const searchForm = (language: Language) => {
   const { who, unit, unitHint } = requestMessages[language];
   return defineForm(language, {
     who: field.note({ label: who, maxChars: 200 }),
-    unit: field.optional(
-      field.note({ label: unit, hint: unitHint, maxChars: 200 }),
-    ),
+    unit: field.optional(field.note({ label: unit, hint: unitHint, maxChars: 200 })),
   });
 };
 
 export const erasureForm = (language: Language) => {
   const { consent, consentError } = requestMessages[language];
-  return defineForm(language, { consent: field.consent({ label: consent, error: consentError, value: "yes" }) });
+  return defineForm(language, {
+    consent: field.consent({ label: consent, error: consentError, value: "yes" }),
+  });
 };
 
 export type Match = { readonly key: SubjectKey; readonly name: string; readonly unit: string };

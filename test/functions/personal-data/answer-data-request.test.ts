@@ -162,9 +162,21 @@ describe("erasure", () => {
     await endSeatsOf("lan");
     const draft = aDraft({ head: { name: "Y Lan", email, askedBy: "Y Hoa" } });
     await deps.nominations.save({ after: draft, events: [] });
-    await deps.issueLink({ purpose: "report", subjectId: draft.id, occasion: 1, personId: "head", role: "officer", organisationId: "htx-po-ko", email, expires: "2023-01-01T00:00:00.000Z" });
+    await deps.issueLink({
+      purpose: "report",
+      subjectId: draft.id,
+      occasion: 1,
+      personId: "head",
+      role: "officer",
+      organisationId: "htx-po-ko",
+      email,
+      expires: "2023-01-01T00:00:00.000Z",
+    });
     const reply = await erase({ person: "lan" });
-    expect([reply.status, parsePage(reply).text]).toEqual([409, expect.stringContaining("còn việc đang chờ")]);
+    expect([reply.status, parsePage(reply).text]).toEqual([
+      409,
+      expect.stringContaining("còn việc đang chờ"),
+    ]);
   });
 
   it("removes a refused applicant's phone, but not a waiting one's", async () => {

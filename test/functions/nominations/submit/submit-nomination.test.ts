@@ -13,6 +13,16 @@ describe("submitting", () => {
     expect((await ask("submit", { form: { seen: "1" } })).status).toBe(422);
   });
 
+  it.each([
+    ["individual", true],
+    ["collective", false],
+  ] as const)("tells the unit to inform a nominee who is %s: %s", async (kind, isTold) => {
+    const { ask } = await officerRoutes({ award: "MERIT_CHAIR", nominee: { kind, name: "A Dũng", organisationId: "htx-po-ko" } });
+    const page = await ask("submit");
+    expect(page.links.some(({ href }) => href === "/privacy")).toBe(isTold);
+    expect(page.text.includes("Không tải lên căn cước")).toBe(isTold);
+  });
+
   it("shows the next holder, then submits, and redirects a resubmission to the nomination", async () => {
     const { ask, fill, read } = await officerRoutes({ achievements: "Tăng 20 %" });
     await fill(id, ...requiredFlagSlots);
