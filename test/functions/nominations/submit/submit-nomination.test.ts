@@ -17,7 +17,10 @@ describe("submitting", () => {
     ["individual", true],
     ["collective", false],
   ] as const)("tells the unit to inform a nominee who is %s: %s", async (kind, isTold) => {
-    const { ask } = await officerRoutes({ award: "MERIT_CHAIR", nominee: { kind, name: "A Dũng", organisationId: "htx-po-ko" } });
+    const { ask } = await officerRoutes({
+      award: "MERIT_CHAIR",
+      nominee: { kind, name: "A Dũng", organisationId: "htx-po-ko" },
+    });
     const page = await ask("submit");
     expect(page.links.some(({ href }) => href === "/privacy")).toBe(isTold);
     expect(page.text.includes("Không tải lên căn cước")).toBe(isTold);
