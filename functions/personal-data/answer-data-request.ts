@@ -17,7 +17,7 @@ import { findMatches, findObstacle, loadSubject } from "./load-subject.ts";
 import { erasureForm, searchForm } from "./request-forms.rules.ts";
 import { requestMessages } from "./request.messages.ts";
 import { SearchPage, SubjectPage } from "./request.page.tsx";
-import { listJoinRequests, type Subject } from "./subject.rules.ts";
+import { type Subject } from "./subject.rules.ts";
 
 const dependencies = [
   ...workDependencies,
@@ -116,7 +116,7 @@ async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Sub
   await deps.personalData.erase({
     email,
     person,
-    joinRequests: listJoinRequests(subject),
+    unitIds: subject.organisations.map(({ id }) => id),
     actor: actorFromSeat(request.seat),
     precondition: async () => {
       const latest = await findObstacle(deps, await loadSubject(deps, key));

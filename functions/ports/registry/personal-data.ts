@@ -1,6 +1,6 @@
 import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
-import type { Organisation, Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import type { Lagging } from "../paging.ts";
 import type { Precondition } from "./seat-log.ts";
 
@@ -8,8 +8,8 @@ export type Erasure = {
   readonly email: string;
   /** Absent for an objector without an account. */
   readonly person: Person | undefined;
-  /** The units that the person asked to add. */
-  readonly joinRequests: readonly Organisation[];
+  /** Where the person has held a seat. These may have their phone number. */
+  readonly unitIds: readonly string[];
   readonly actor: Actor;
   readonly precondition: Precondition;
 };

@@ -1,4 +1,4 @@
-import type { Person } from "../../registry/registry.ts";
+import type { Organisation, Person } from "../../registry/registry.ts";
 import { eraseIfAddress, toErasedAddress } from "../../values/erased.ts";
 
 export const withoutContactData = ({ formerly, ...person }: Person): Person => ({
@@ -10,3 +10,18 @@ export const withoutContactData = ({ formerly, ...person }: Person): Person => (
     formerly: formerly.map((facts) => ({ ...facts, name: eraseIfAddress(facts.name) })),
   }),
 });
+
+/** Whether a unit's phone number is this person's own. */
+const isRepresentedBy = ({ phone, representative }: Organisation, person: Person): boolean =>
+  phone !== undefined && (representative === person.name || phone === person.phone);
+
+/** Returns the same object if the unit has no phone number of this person. */
+export function withoutPhonesOf(unit: Organisation, person: Person): Organisation {
+  const { phone: _phone, ...unlisted } = unit;
+  const next = isRepresentedBy(unit, person) ? unlisted : unit;
+  if (unit.joining?.personId !== person.id) return next;
+  const { phone, ...joining } = unit.joining;
+  return phone === undefined
+    ? next
+    : { ...next, joining: { ...joining, version: joining.version + 1 } };
+}

@@ -179,6 +179,26 @@ describe("erasure", () => {
     ]);
   });
 
+  it.each([
+    ["Y Hoa", undefined],
+    ["A Khác", "0911222333"],
+  ])(
+    "leaves a unit that %s represents the phone %s, also after an old file",
+    async (representative, left) => {
+      const unit = {
+        ...(await deps.registry.findOrganisation("htx-po-ko")),
+        representative,
+        phone: "0911222333",
+      };
+      const file = RegistryFile.parse({ organisations: [unit] });
+      await deps.importRegistryFile(file);
+      await endSeatsOf("hoa");
+      await erase({ person: "hoa" });
+      await deps.importRegistryFile(file);
+      expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBe(left);
+    },
+  );
+
   it("removes a refused applicant's phone, but not a waiting one's", async () => {
     const person = { id: "mo", name: "Rơ Mơ", email: "mo@iamonong.example" };
     const joining = {

@@ -1,7 +1,10 @@
 import { MailRecord } from "../../../../schemas/messaging/mail.ts";
 import { Objection, objectionAnswerMailId } from "../../../../schemas/nominations/objection.ts";
-import { type Organisation, Person } from "../../../../schemas/registry/registry.ts";
-import { withoutContactData } from "../../../../schemas/rules/registry/erase-person.rules.ts";
+import { Organisation, Person } from "../../../../schemas/registry/registry.ts";
+import {
+  withoutContactData,
+  withoutPhonesOf,
+} from "../../../../schemas/rules/registry/erase-person.rules.ts";
 import { erasedName, toErasedAddress } from "../../../../schemas/values/erased.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Erasure, PersonalDataStore } from "../../../ports/registry/personal-data.ts";
@@ -10,7 +13,7 @@ import { keys } from "../keys.ts";
 import { buildMailItem } from "../messaging/mail-outbox.ts";
 import { buildObjectionWrite } from "../publications.ts";
 import { buildEditedRowWrites } from "../registry/edited-rows.ts";
-import { SeatListRow } from "../registry/registry-writes.ts";
+import { buildOrganisationWrite, SeatListRow } from "../registry/registry-writes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -31,9 +34,10 @@ export function dynamoPersonalData(table: WorkTable, clock: Clock): PersonalData
     ];
   };
 
-  const buildLastWrites = async ({ email, person, joinRequests }: Erasure, last?: Objection) => {
-    const [stored, objection] = await Promise.all([
+  const buildLastWrites = async ({ email, person, unitIds }: Erasure, last?: Objection) => {
+    const [stored, units, objection] = await Promise.all([
       person && table.get(Person, keys.person(person.id)),
+      table.getMany(Organisation, unitIds.map(keys.organisation)),
       last && table.get(Objection, keys.objection(last.nominationId, last.number)),
     ]);
     const isUnerased = (row: { readonly email: string }) =>
@@ -43,7 +47,7 @@ export function dynamoPersonalData(table: WorkTable, clock: Clock): PersonalData
       ...(stored && isUnerased(stored)
         ? [
             ...buildEditedRowWrites({ people: [withoutContactData(stored)] }),
-            ...joinRequests.flatMap(buildJoinRequestWrites),
+            ...units.flatMap((unit) => buildUnitWrites(unit, stored)),
           ]
         : []),
     ];
@@ -72,10 +76,10 @@ export function dynamoPersonalData(table: WorkTable, clock: Clock): PersonalData
   };
 }
 
-function buildJoinRequestWrites({ id, joining }: Organisation): TableWrite[] {
-  if (joining?.phone === undefined) return [];
-  const { phone: _phone, ...rest } = joining;
-  const version = joining.version + 1;
-  const set = { joining: { ...rest, version }, version };
-  return [{ at: keys.organisation(id), set, when: { version: joining.version } }];
+function buildUnitWrites(unit: Organisation, person: Person): TableWrite[] {
+  const erased = withoutPhonesOf(unit, person);
+  if (erased === unit) return [];
+  const write = buildOrganisationWrite(erased, unit.joining?.version);
+  // A registry file leaves an edited unit alone, so it cannot restore the number.
+  return [{ ...write, put: { ...write.put, keptHere: true } }];
 }
