@@ -90,7 +90,9 @@ const SiteFooter = () => {
           </p>
         )}
         <p>
-          <a href={routes.privacy()}>{messages.privacy}</a>
+          <a class="alone" href={routes.privacy()}>
+            {messages.privacy}
+          </a>
         </p>
         {/* A province signs and seals its papers outside the product. */}
         {mock && !ownAlliance && (
