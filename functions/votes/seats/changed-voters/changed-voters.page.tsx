@@ -7,6 +7,9 @@ import { changedVoterMessages } from "./changed-voters.messages.ts";
 /** In a province's first month every voter is new, and the list would push the ballot out of sight. */
 const maxUnfoldedChanges = 6;
 
+/** A new address, and what needed a second person, must not be lost among routine appointments. */
+const isNotable = ({ kind, by }: VoterChange): boolean => kind === "address" || by.length > 1;
+
 export const ChangedVoters = ({ voterChanges = [] }: Pick<Session, "voterChanges">) => {
   const messages = changedVoterMessages[usePageContext().language];
   if (voterChanges.length === 0) return null;
@@ -21,17 +24,16 @@ export const ChangedVoters = ({ voterChanges = [] }: Pick<Session, "voterChanges
     <Fold
       title={messages.title}
       result={messages.count(voterChanges.length)}
-      open={
-        voterChanges.length <= maxUnfoldedChanges ||
-        voterChanges.some(({ kind }) => kind === "address")
-      }
+      open={voterChanges.length <= maxUnfoldedChanges || voterChanges.some(isNotable)}
     >
       <ul>
-        {voterChanges.map((change) => (
-          <li>
-            <strong>{change.name}</strong>: {describe(change)}
-          </li>
-        ))}
+        {voterChanges
+          .toSorted((a, b) => Number(isNotable(b)) - Number(isNotable(a)))
+          .map((change) => (
+            <li>
+              <strong>{change.name}</strong>: {describe(change)}
+            </li>
+          ))}
       </ul>
       <p>{messages.advice}</p>
     </Fold>

@@ -156,6 +156,7 @@ it("shows every member who changed which voters in the 30 days before", async ()
     expect(text).toContain("Lê Mới: nhận vai trò, 10/10/2022, do Trần Quản ghi");
     expect(text).toContain("Người can-bo-5: đổi địa chỉ thư, 10/10/2022, theo tệp danh bạ");
     expect(text).not.toContain("Người can-bo-1: ");
+    expect(text.indexOf("Người can-bo-5: đổi")).toBeLessThan(text.indexOf("Lê Mới: nhận"));
   }
 });
 

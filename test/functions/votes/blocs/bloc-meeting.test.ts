@@ -200,6 +200,10 @@ it.each([
     expect((await open(second)).text).toContain("Xác nhận kết quả");
     expect((await act(second, "confirm", { checked: "yes" })).status).toBe(303);
     expect((await deps.findNomination(1)).blocResult?.rank).toBe(1);
+    const told = deps.mails.findLast(({ id: mailId }) => mailId.startsWith("meeting-confirmed"));
+    expect(told?.text.replaceAll(/\s+/gu, " ")).toContain(
+      `${deps.viewer(second).person.name} đã đối chiếu`,
+    );
   },
 );
 
