@@ -72,13 +72,15 @@ describe("the page after a redirect, while the indexes lag", () => {
     const deps = await open(decisionFixture());
     await deps.nominate();
     const id = anId("d", 7);
+    const before = await listDecisions(deps, get("desk"));
+    expect(String(before.body)).toContain('name="decision"');
     const page = await showAfter(
       deps,
       () => draftDecision(deps, post("desk", `season=dot-xuat&award=FLAG_VCA&decision=${id}`)),
       () => listDecisions(deps, get("desk")),
     );
     expect(page).toContain(`/decisions/${id}`);
-    expect(page).toContain("Không có hồ sơ nào chờ lập quyết định");
+    expect(page).not.toContain('name="decision"');
   });
 
   it("shows the new season", async () => {

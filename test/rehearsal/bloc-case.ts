@@ -36,6 +36,7 @@ export async function playBlocMeeting(host: SeasonHost): Promise<string> {
   const file = { fileName: "khoi.csv", mediaType: "text/csv", bytes: Buffer.from(sheet) };
   const preview = accepted(await province.upload(upload, file));
   await submit(url, reviewer, new URL(preview.url).pathname, { reason: "Chia khối thi đua" });
+  await host.settled();
   await submit(url, reviewer, findPath(await province.open("/blocs"), "/blocs/2022/lien-minh"), {
     added: "HTX vận tải Diên Hồng",
   });

@@ -42,7 +42,9 @@ export async function withWrittenCookie(
     ({ shownAs = "hidden" }) => shownAs,
   );
   const written = [...record, ...detail];
-  if (!maySetCookie || http.method !== "POST" || written.length === 0) return reply;
+  // A progress page continues the work of its form, such as writing the rows of a sheet.
+  const isChange = (http.method === "POST" ? written : record).length > 0;
+  if (!maySetCookie || !isChange) return reply;
   const entries: Entries = [
     ...written.map(({ PK, SK }): Entries[number] => [now, PK, SK]),
     ...earlier.filter(([, PK, SK]) => !written.some((row) => row.PK === PK && row.SK === SK)),

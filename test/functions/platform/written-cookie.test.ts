@@ -13,7 +13,7 @@ const aRow = (PK: string, shownAs: "detail" | "record" = "record") =>
 async function send(
   cookies: string[],
   written: ReturnType<typeof aRow>[] = [],
-  { seconds = 0, remembersWrites = true } = {},
+  { seconds = 0, remembersWrites = true, method = "POST" } = {},
 ) {
   let known: string[] = [];
   const run = () => {
@@ -21,7 +21,7 @@ async function send(
     noteOwnWrites(written);
     return seeOther("/");
   };
-  const event = anHttpEvent("POST", "/", { cookies });
+  const event = anHttpEvent(method, "/", { cookies });
   event.requestContext.timeEpoch = seconds * 1000;
   const reply = await httpHandler({ name: "form", remembersWrites, run })(event, lambdaContext);
   return { known, cookies: (reply.cookies ?? []).map((one) => one.split(";")[0]!) };
@@ -40,6 +40,12 @@ describe("the cookie of written rows", () => {
     const { cookies } = await send([], [...details, aRow("record")]);
     expect(cookies[0]?.length).toBeLessThan(1_850);
     expect((await send(cookies)).known).toContain("record");
+  });
+
+  it("is set by a progress page that writes records", async () => {
+    const { cookies } = await send([], [aRow("a")], { method: "GET" });
+    expect((await send(cookies)).known).toEqual(["a"]);
+    expect((await send([], [aRow("b", "detail")], { method: "GET" })).cookies).toEqual([]);
   });
 
   it("is not set by a public form, or by one that wrote nothing", async () => {
