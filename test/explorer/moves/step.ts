@@ -1,6 +1,6 @@
 import * as z from "zod";
 
-/** A person's id, or a seat such as `reviewer@lien-minh-htx-gia-lai`. */
+/** A person or a seat, as `findPerson` reads it. */
 const Who = z.string();
 
 const Intent = z.object({

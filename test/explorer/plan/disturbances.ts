@@ -21,7 +21,7 @@ export function aimAt(world: World, chooser: Chooser, waiting: Waiting) {
   const unitId = chooser.pick("unit", waiting.unitIds) ?? "";
   const allianceId = allianceOf(world, unitId)?.id ?? "";
   const [officer, reviewer] = [`officer@${unitId}`, `reviewer@${allianceId}`];
-  const who = chooser.chance("holder", 0.65)
+  const who = chooser.chance("holder", 0.8)
     ? chooser.pick("holders", waiting.holders)
     : chooser.pick("others", [officer, reviewer]);
   const person = findPerson(world, who);
@@ -52,8 +52,21 @@ const send = (who: string | undefined, path: string, fields: Record<string, stri
   visit(who, path, { goal: routeOf(path, "POST"), fields });
 
 const approval: Move = { move: "email", link: "/seat/{link}", isDutiful: true };
-const mostlyApproved = ({ chooser }: Aim, move: Move) =>
-  chooser.chance("approved", 0.8) ? [move, approval] : [move];
+const taskKinds: Partial<Record<Waiting["kind"], string>> = {
+  nomination: "review",
+  session: "ballot",
+  meeting: "blocMeeting",
+  decision: "sign",
+  "earlier award": "earlierAward",
+};
+
+/** A change of a seat is mostly approved, and whoever then has the seat goes on with the work. */
+function mostlyApproved({ chooser, waiting, seat }: Aim, move: Move, prefix = ""): Move[] {
+  if (!chooser.chance("approved", 0.85)) return [move];
+  const kind = taskKinds[waiting.kind];
+  const who = `${prefix}${seat?.role}@${seat?.organisationId}`;
+  return [move, approval, ...(kind === undefined ? [] : [task(who, kind)])];
+}
 
 /** The province's reviewer keeps its units' officers, and an administrator everybody else. */
 const keeperOf = ({ world, seat }: Aim) =>
@@ -114,7 +127,7 @@ export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false 
       nomination && [send(desk, `/desk/nominations/${nomination.id}/reassign`)],
   ],
   "correct an address": [
-    4,
+    5,
     (aim) =>
       aim.seat &&
       mostlyApproved(
@@ -168,9 +181,9 @@ export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false 
     },
   ],
   "name a stand-in": [
-    3,
+    5,
     (aim) =>
-      aim.seat && mostlyApproved(aim, send(aim.seat.personId, "/stand-in", { from: aim.day(0) })),
+      aim.seat && mostlyApproved(aim, send(aim.seat.personId, "/stand-in", { from: aim.day(0) }), "stand-in "),
   ],
   "move a unit to another bloc": [
     3,
