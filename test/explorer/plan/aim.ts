@@ -10,7 +10,7 @@ const firstDisturbances: Partial<Record<Waiting["kind"], number>> = {
   session: 2,
   decision: 1,
   submission: 1,
- "earlier award": 1,
+  "earlier award": 1,
 };
 
 /** Prefers the disturbances that this kind of record has met least. */

@@ -183,7 +183,8 @@ export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false 
   "name a stand-in": [
     5,
     (aim) =>
-      aim.seat && mostlyApproved(aim, send(aim.seat.personId, "/stand-in", { from: aim.day(0) }), "stand-in "),
+      aim.seat &&
+      mostlyApproved(aim, send(aim.seat.personId, "/stand-in", { from: aim.day(0) }), "stand-in "),
   ],
   "move a unit to another bloc": [
     3,

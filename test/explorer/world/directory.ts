@@ -18,8 +18,10 @@ export const seatHolders = (world: Directory): Person[] => {
 
 /** `who` is a person's id, a seat such as `reviewer@lien-minh-htx-gia-lai`, or `stand-in ` and a seat. */
 export function findPerson(world: Directory, who: string | undefined): Person | undefined {
-  const holders = currentRoles(world).filter(
-    ({ role, organisationId, isStandIn }) => [`${role}@${organisationId}`, isStandIn && `stand-in ${role}@${organisationId}`].includes(who ?? ""),
+  const holders = currentRoles(world).filter(({ role, organisationId, isStandIn }) =>
+    [`${role}@${organisationId}`, isStandIn && `stand-in ${role}@${organisationId}`].includes(
+      who ?? "",
+    ),
   );
   const holder = holders.find(({ isStandIn }) => !isStandIn) ?? holders[0];
   return world.records.find("person", holder?.personId ?? who);
