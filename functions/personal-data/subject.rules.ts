@@ -35,7 +35,7 @@ export const listJoinRequests = ({ organisations, person }: Subject): Organisati
   organisations.filter(({ joining }) => joining && joining.personId === person?.id);
 
 /** An applicant stays the officer of a refused or duplicate request, but that seat has no work. */
-export const holdsSeat = (
+const holdsSeat = (
   { terms, organisations }: Pick<Subject, "organisations" | "terms">,
   today: LocalDate,
 ): boolean =>

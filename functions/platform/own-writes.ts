@@ -1,6 +1,6 @@
 import { getRequestScope } from "./request-cache.ts";
 
-export type RowKey = { readonly PK: string; readonly SK: string };
+type RowKey = { readonly PK: string; readonly SK: string };
 
 /** A row that was written so recently that an index may not show it yet. */
 export type WrittenRow = RowKey & {

@@ -12,6 +12,3 @@ export const awardGrantors = {
 export type AwardGrantor = keyof typeof awardGrantors;
 
 const isAwardGrantor = (text: string): text is AwardGrantor => Object.hasOwn(awardGrantors, text);
-
-export const awardGrantorCodes: readonly AwardGrantor[] =
-  Object.keys(awardGrantors).filter(isAwardGrantor);

@@ -101,6 +101,8 @@ export const getWriteKey = (write: TableWrite): ItemKey => {
   return "remove" in write ? write.remove : write.check;
 };
 
+export type Put = Extract<TableWrite, { readonly put: unknown }>;
+
 /** A put or update that can be sent without a transaction. */
 export type StandaloneWrite = Extract<
   TableWrite,

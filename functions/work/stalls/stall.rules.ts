@@ -33,9 +33,6 @@ const stallFingerprint = (
   // Ignore `version` here: a repeatedly failing workflow may write before each failure.
   kind === "adrift" ? `${visit}, started ${runs}` : `${visit}, version ${version}`;
 
-/** Returns the sequence number of the stage in which a stall was recorded. */
-export const stalledVisit = ({ seen }: Stall): number => Number.parseInt(seen, 10);
-
 /** Returns whether the nomination is unchanged since the stall was recorded. */
 export const isStallCurrent = ({ kind, seen }: Stall, nomination: ListedNomination): boolean =>
   nomination.state !== "closed" && stallFingerprint(kind, nomination) === seen;

@@ -75,9 +75,11 @@ const writeAsRelease = (format: number) =>
 /** The table without what differs between runs: signatures, the seat log's times, the marker. */
 const comparableRows = () =>
   rowsNow()
-    .filter(({ PK }) => !/^(SEAT-LOG|HEAD#seats|DATA-FORMAT)/u.test(PK))
-    .map(({ stamp, signature, ...row }) => ({
+    .filter(({ PK }) => !/^(SEAT-LOG|HEAD#seats|DATA-FORMAT|REFERENCES?#)/u.test(PK))
+    .map(({ stamp, signature, reference, ...row }) => ({
       ...row,
+      // Concurrent writes draw the numbers in any order.
+      hasReference: reference !== undefined,
       isSigned: (stamp ?? signature) !== undefined,
     }));
 

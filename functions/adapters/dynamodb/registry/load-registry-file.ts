@@ -39,11 +39,10 @@ import { forceClaims } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildMiddleNameWrites, buildPersonNameKeys } from "../nominations/name-index.ts";
 import { buildObjectionWrite } from "../publications.ts";
+import { buildUnitNameWrites, buildReindexWrite } from "./organisation-writes.ts";
 import {
   buildSeatListWrites,
   buildSeatKey,
-  buildUnitNameWrites,
-  buildReindexWrite,
   buildSeatIndexKeys,
   buildRegistryWrites,
 } from "./registry-writes.ts";

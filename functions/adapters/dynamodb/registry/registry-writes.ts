@@ -1,29 +1,17 @@
 import * as z from "zod";
-import {
-  normaliseRegistrationNumber,
-  normaliseUnitName,
-} from "../../../../schemas/values/normalise-text.ts";
 import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import {
-  type Organisation,
   type PastAward,
   type Person,
   PersonRole,
   type RoleName,
 } from "../../../../schemas/registry/registry.ts";
-import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
-import { isListedOrganisation, isJoinRequestPending } from "../../../platform/pure/join-status.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey, keys } from "../keys.ts";
-import {
-  buildMiddleNameWrites,
-  buildNameIndexKeys,
-  buildPersonNameKeys,
-} from "../nominations/name-index.ts";
+import { buildMiddleNameWrites, buildPersonNameKeys } from "../nominations/name-index.ts";
 import { buildClaimWrite } from "../indexes/claims.ts";
-import type { Claim, TableWrite } from "../table-writes.ts";
-
-type Put = Extract<TableWrite, { readonly put: unknown }>;
+import type { Claim, Put, TableWrite } from "../table-writes.ts";
+import { buildOrganisationWrite, buildUnitNameWrites } from "./organisation-writes.ts";
 
 /** Builds the primary key of a person's term in a seat. */
 export const buildSeatKey = (role: PersonRole): ItemKey =>
@@ -62,17 +50,6 @@ export const toEmailClaim = ({ id, email }: Pick<Person, "email" | "id">): Claim
   value: email.toLowerCase(),
   holder: keys.person(id),
   isHeldBy: (row) => String(row["email"]).toLowerCase() === email.toLowerCase(),
-});
-
-/**
- * Of a province's units without an end, one has each registration number. `numbered` is the index
- * partition that names the two, and the holder is the unit's name row.
- */
-export const toNumberClaim = (holder: ItemKey, numbered: string): Claim => ({
-  kind: "registration-number",
-  value: numbered,
-  holder,
-  isHeldBy: (row) => row["queuePK"] === numbered && row["until"] === undefined,
 });
 
 export function buildEmailIndexKeys({ id, email }: Pick<Person, "email" | "id">) {
@@ -122,102 +99,6 @@ export const SeatListRow = z
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(([, seat]) => PersonRole.parse(seat)),
   );
-
-/**
- * Builds the write for an organisation's lookup row by name and registration number. Empty until
- * the organisation is admitted.
- */
-export const buildUnitNameWrites = (organisation: Organisation): Put[] => {
-  const { id, name, province, registrationNumber, from, until } = organisation;
-  if (!isListedOrganisation(organisation)) return [];
-  const fields = { id, name: normaliseUnitName(name), registrationNumber, from, until };
-  const nameKeys = {
-    placePK: indexPartitions.placeOfUnitName(province, fields.name),
-    placeSK: id,
-  };
-  const number = normaliseRegistrationNumber(registrationNumber ?? "");
-  const numberKeys = number !== "" && {
-    queuePK: indexPartitions.queueOfRegistrationNumber(province, number),
-    queueSK: id,
-  };
-  const key = keys.unitName(province, id);
-  return [
-    { put: { ...key, ...nameKeys, ...numberKeys, ...fields } },
-    ...(numberKeys && until === undefined
-      ? [buildClaimWrite(toNumberClaim(key, numberKeys.queuePK))]
-      : []),
-  ];
-};
-
-/**
- * Builds an organisation's index keys: by province and name once admitted, and as a join request
- * while that is open.
- */
-export const buildOrganisationIndexKeys = (organisation: Organisation) => {
-  const { id, kind, name, province, joining } = organisation;
-  return {
-    ...(isListedOrganisation(organisation) && {
-      placePK: indexPartitions.placeOfProvince(province),
-      placeSK: `${kind}#${toUnitSortKey(name)}#${id}`,
-      ...(kind === "provincial-alliance"
-        ? { queuePK: indexPartitions.queueOfAlliances(), queueSK: id }
-        : buildNameIndexKeys("UNITS", organisation)),
-    }),
-    ...(joining &&
-      !joining.answer && {
-        placePK: indexPartitions.placeOfJoinRequests(province),
-        placeSK: `${joining.at}#${id}`,
-      }),
-    ...(joining &&
-      isJoinRequestPending(joining) && {
-        duePK: indexPartitions.dueOf("UNITS"),
-        dueSK: `${joining.at}#${id}`,
-      }),
-  };
-};
-
-/**
- * Builds the write for an organisation with its index keys. `expectedVersion` is an optimistic lock
- * on its join request (0 if it must not exist).
- */
-export const buildOrganisationWrite = (
-  organisation: Organisation,
-  expectedVersion?: number,
-): Put => {
-  const { id, joining } = organisation;
-  return {
-    put: {
-      ...keys.organisation(id),
-      ...buildOrganisationIndexKeys(organisation),
-      ...organisation,
-      ...(joining && { version: joining.version }),
-    },
-    ...(expectedVersion !== undefined && {
-      when: expectedVersion === 0 ? "absent" : { version: expectedVersion },
-    }),
-  };
-};
-
-/**
- * Builds the update that refreshes an existing organisation's index keys. Fails if its join request
- * has changed.
- */
-export const buildReindexWrite = (
-  organisation: Organisation,
-  set: Partial<Organisation & { keptHere: true }> = {},
-): TableWrite => ({
-  at: keys.organisation(organisation.id),
-  set: { ...set, ...buildOrganisationIndexKeys(organisation) },
-  when: organisation.joining ? { version: organisation.joining.version } : "present",
-});
-
-export const buildMergerEffectWrites = (organisation: Organisation): TableWrite[] => {
-  const { province, followed = false } = organisation;
-  return [
-    buildReindexWrite(organisation, { province, followed, keptHere: true }),
-    ...buildUnitNameWrites(organisation),
-  ];
-};
 
 /** Builds the write for a past award, stored under its organisation and indexed by year. */
 export const buildPastAwardWrite = (award: PastAward): Put => ({

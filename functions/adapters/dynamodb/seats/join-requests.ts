@@ -10,7 +10,7 @@ import {
   buildOrganisationIndexKeys,
   buildOrganisationWrite,
   buildUnitNameWrites,
-} from "../registry/registry-writes.ts";
+} from "../registry/organisation-writes.ts";
 
 const pageSize = 25;
 

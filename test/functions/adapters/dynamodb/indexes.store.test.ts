@@ -4,10 +4,8 @@ import { buildLeaveWrite } from "../../../../functions/adapters/dynamodb/indexes
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { claimUniqueValues } from "../../../../functions/adapters/dynamodb/migrations/claim-unique-values.ts";
 import { findPeopleByEmail } from "../../../../functions/adapters/dynamodb/registry/people-by-email.ts";
-import {
-  buildPersonWrites,
-  buildUnitNameWrites,
-} from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
+import { buildUnitNameWrites } from "../../../../functions/adapters/dynamodb/registry/organisation-writes.ts";
+import { buildPersonWrites } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import {
   dynamoWorkTable,
   type WorkTable,
