@@ -10,5 +10,3 @@ export const awardGrantors = {
 } as const satisfies Readonly<Record<string, Bilingual>>;
 
 export type AwardGrantor = keyof typeof awardGrantors;
-
-const isAwardGrantor = (text: string): text is AwardGrantor => Object.hasOwn(awardGrantors, text);
