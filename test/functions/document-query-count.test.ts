@@ -6,7 +6,7 @@ import { issueDecision } from "../../functions/decisions/issue/issue-decision.ts
 import { publishDecision } from "../../functions/decisions/issue/publish-decision.ts";
 import { requestSignature } from "../../functions/decisions/sign/request-signature.ts";
 import { showDraft } from "../../functions/decisions/sign/show-draft.ts";
-import { printReturnNotice } from "../../functions/nominations/review/print-return-notice.ts";
+import { printReturnNotice } from "../../functions/nominations/letters/print-return-notice.ts";
 import { printMinutes } from "../../functions/votes/minutes/print-minutes.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import { aNominationInStage, stageRecordFor } from "../support/a-nomination.ts";

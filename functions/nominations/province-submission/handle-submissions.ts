@@ -1,7 +1,7 @@
 import * as providers from "../../adapters/providers.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { commendByList } from "./commendation/commend-by-list.ts";
+import { commendByList } from "../commendation/commend-by-list.ts";
 import { issueSubmission } from "./issue-submission.ts";
 import { prepareSubmission } from "./prepare-submission.ts";
 import type { SenderRequest } from "./sender.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
-import { buildReturnNotice } from "../../../../functions/nominations/review/return-notice.rules.ts";
+import { buildReturnNotice } from "../../../../functions/nominations/letters/return-notice.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
 import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";

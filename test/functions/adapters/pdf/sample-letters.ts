@@ -1,4 +1,4 @@
-import { buildReturnNotice } from "../../../../functions/nominations/review/return-notice.rules.ts";
+import { buildReturnNotice } from "../../../../functions/nominations/letters/return-notice.rules.ts";
 import { buildSubmissionLetter } from "../../../../functions/nominations/letters/submission-letter.rules.ts";
 import { buildAchievementReport } from "../../../../functions/nominations/letters/achievement-report.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";

@@ -2,11 +2,11 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import {
   checkListRows,
   createUnitFinder,
-} from "../../../../functions/nominations/province-submission/commendation/check-list.rules.ts";
+} from "../../../../functions/nominations/commendation/check-list.rules.ts";
 import {
   formatListLines,
   parseListLines,
-} from "../../../../functions/nominations/province-submission/commendation/list-sheet.rules.ts";
+} from "../../../../functions/nominations/commendation/list-sheet.rules.ts";
 import { buildCommendationDocuments } from "../../../../functions/nominations/province-submission/draw/commendation-document.rules.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { Organisation } from "../../../../schemas/registry/registry.ts";

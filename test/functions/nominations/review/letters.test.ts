@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
-import { printReturnNotice } from "../../../../functions/nominations/review/print-return-notice.ts";
+import { printReturnNotice } from "../../../../functions/nominations/letters/print-return-notice.ts";
 import {
   type NamedRecord,
   withFormerFacts,

@@ -9,8 +9,8 @@ import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { formatOfficialDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { isProvincial, getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
-import { formatGrantPhrase } from "../letters/grant.rules.ts";
-import { letterMessages } from "../letters/letter.messages.ts";
+import { formatGrantPhrase } from "./grant.rules.ts";
+import { letterMessages } from "./letter.messages.ts";
 
 /** The immutable records from which a return notice is built. */
 type ReturnNoticeInput = {

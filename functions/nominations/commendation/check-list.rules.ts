@@ -1,13 +1,13 @@
-import type { Nominee } from "../../../../schemas/nominations/nomination.ts";
-import type { Organisation } from "../../../../schemas/registry/registry.ts";
+import type { Nominee } from "../../../schemas/nominations/nomination.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import {
   mayBeSameSpelling,
   normaliseRegistrationNumber,
   normaliseUnitName,
-} from "../../../../schemas/values/normalise-text.ts";
-import { isPrintable } from "../../../../schemas/values/printable.ts";
-import { isMeritTooLong, normaliseMerit } from "../../achievement-report/merit.rules.ts";
-import type { Listed } from "../draw/submission-document.rules.ts";
+} from "../../../schemas/values/normalise-text.ts";
+import { isPrintable } from "../../../schemas/values/printable.ts";
+import { isMeritTooLong, normaliseMerit } from "../achievement-report/merit.rules.ts";
+import type { Listed } from "../province-submission/draw/submission-document.rules.ts";
 import { type commendationMessages, maxNameChars } from "./commendation.messages.ts";
 import { identifyListed, type KnownPerson } from "./list-namesakes.rules.ts";
 import type { ListColumn, ListRow } from "./list-sheet.rules.ts";

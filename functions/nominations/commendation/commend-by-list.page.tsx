@@ -1,21 +1,21 @@
-import type { TableNote } from "../../../../schemas/documents/table.ts";
-import type { Season } from "../../../../schemas/registry/registry.ts";
+import type { TableNote } from "../../../schemas/documents/table.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import {
   CellErrorTable,
   describeRefusal,
   SpreadsheetField,
   TableNotes,
-} from "../../../platform/components/documents/spreadsheet.tsx";
-import { Button } from "../../../platform/components/forms/button.tsx";
-import { CsrfField, ErrorSummary, TextArea } from "../../../platform/components/forms/field.tsx";
-import { Layout, PageHead } from "../../../platform/components/layout.tsx";
-import { Notice } from "../../../platform/components/notice.tsx";
-import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { FormFields } from "../../../platform/forms/form.page.tsx";
-import type { FormState } from "../../../platform/forms/form.rules.ts";
-import { pagePathname } from "../../../platform/pure/page-context.ts";
-import type { TableRefusal } from "../../../platform/pure/tables/rows-by-header.ts";
-import { getSubmissionMessages } from "../submission.messages.ts";
+} from "../../platform/components/documents/spreadsheet.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
+import { CsrfField, ErrorSummary, TextArea } from "../../platform/components/forms/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { FormFields } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
+import { getSubmissionMessages } from "../province-submission/submission.messages.ts";
 import type { ListFault } from "./check-list.rules.ts";
 import { commendationMessages } from "./commendation.messages.ts";
 
