@@ -88,7 +88,7 @@ it("leads from the eligibility message through scans and confirmation to a nomin
     "77/QĐ-HTX",
   );
   expect((await desk.open("/registry/log")).text).toContain("Xác nhận khen thưởng trước đây");
-  expect((await nominate()).url).toMatch(/\/details$/u);
+  expect((await nominate()).url).toMatch(/\/nominations\/n-\w+$/u);
 
   const salary = { dong: "3.000.000", from: "01/07/2027", supersede: "yes" };
   const saved = await desk.send(await desk.open("/registry/law/salary/new"), has("dong"), salary);

@@ -189,6 +189,20 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
     await sendOn(officer, page, { remove });
   },
 
+  "upload signed minutes and remove them": async ({ url, sessions }) => {
+    const path = `/sessions/${sessions.announced}/minutes`;
+    const { bytes } = readSampleDossier("htx-nam-yang", "FLAG_VCA").find(({ fileName }) =>
+      fileName.endsWith(".pdf"),
+    )!;
+    await upload(url, desk, path, "bien-ban.pdf", bytes);
+    const browser = await signedInBrowser(url, desk);
+    const remove = await pollUntil("the checked minutes", async () => {
+      const { html } = await browser.open(path);
+      return /name="remove" value="([^"]+)"/u.exec(html)?.[1];
+    });
+    await submit(url, desk, path, { remove });
+  },
+
   "sign in with a code, add a passkey and sign in with it": async ({ url }) => {
     const email = reviewerIn["Lâm Đồng"];
     const browser = createBrowser(url);

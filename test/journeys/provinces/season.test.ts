@@ -136,10 +136,13 @@ it("keeps a silent province's dossiers from the desk and from the national sums"
   await host.advanceTime(18 * 86_400_000);
   expect(await findStored(id)).toMatchObject({ holder: { role: "reviewer" } });
   expect(await findStored(id)).not.toHaveProperty("wait.passedOn");
+  for (const path of ["/", "/desk", "/desk?name=Lâu"])
+    expect((await openAs(host, demoUsers.desk, path)).html, path).not.toContain("Siu");
+  for (const path of ["/", "/desk"])
+    expect((await openAs(host, demoUsers.administrator, path)).text, path).toContain("Siu");
+  expect(JSON.stringify(await fetchEmailsTo(host.url, demoUsers.desk))).not.toContain("Siu");
   for (const email of [demoUsers.desk, demoUsers.administrator]) {
-    for (const path of ["/", "/desk", "/desk?name=Lâu", "/api/v1/nominations?list=open"])
-      expect((await openAs(host, email, path)).html, path).not.toContain("Siu");
-    expect(JSON.stringify(await fetchEmailsTo(host.url, email))).not.toContain("Siu");
+    expect((await openAs(host, email, "/api/v1/nominations?list=open")).html).not.toContain("Siu");
     expect((await openAs(host, email, `/nominations/${id}`)).status).toBe(200);
   }
   const reassign = await openAs(host, demoUsers.desk, `/desk/nominations/${id}/reassign`);

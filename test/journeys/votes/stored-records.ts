@@ -78,5 +78,6 @@ const fromLogs = async ({ folder }: SeasonHost) => {
 const fromMails = async ({ mailbox }: SeasonHost) => {
   const listed = (await mailbox?.list({ limit: 10_000 })) ?? [];
   const whole = await Promise.all(listed.map(async ({ id }) => mailbox?.find(id)));
-  return whole.map((value) => ({ where: "mail", value }));
+  // A record is attributed to the first person whom it mentions, and an email belongs to its recipient.
+  return whole.map((mail) => ({ where: "mail", value: { to: mail?.to, ...mail } }));
 };
