@@ -22,9 +22,9 @@ export const provinceSeasonMessages = defineMessages({
     back: "Về khen thưởng của tỉnh",
     saved: "Đã lưu đợt xét",
     savedNext: "Từ ngày nhận hồ sơ, các đơn vị trong tỉnh thấy đợt này khi tạo đề nghị mới.",
-    flags: "Số cờ thi đua mỗi khối được đề nghị",
+    flags: "Số cờ thi đua mỗi khối được đề nghị trong cả năm",
     flagsHint: "Chỉ dùng khi đợt xét có Cờ thi đua của Ủy ban nhân dân tỉnh.",
-    merits: "Số bằng khen mỗi khối được đề nghị",
+    merits: "Số bằng khen mỗi khối được đề nghị trong cả năm",
     meritsHint: "Dành cho các đơn vị xếp ngay sau đơn vị nhận cờ. Để trống nếu không có.",
     errors: {
       merits: "Ghi số bằng khen, từ 0 đến 50, hoặc để trống",
@@ -49,9 +49,9 @@ export const provinceSeasonMessages = defineMessages({
     back: "Back to the province’s awards",
     saved: "The season is saved",
     savedNext: "From its first day, the province’s units see it when they start a nomination.",
-    flags: "Flags that each bloc may put forward",
+    flags: "Flags that each bloc may put forward in the whole year",
     flagsHint: "This applies only if the season offers the People’s Committee’s flag.",
-    merits: "Certificates of merit that each bloc may put forward",
+    merits: "Certificates of merit that each bloc may put forward in the whole year",
     meritsHint: "They go to the ranks after the flags. Leave it empty if there are none.",
     errors: {
       merits: "Enter the number of certificates, from 0 to 50, or leave it empty",

@@ -21,7 +21,7 @@ export const seasonMessages = defineMessages({
     awards: "Hình thức khen thưởng của đợt",
     stateAwardsHint:
       "Khen thưởng của Chính phủ, Thủ tướng và Chủ tịch nước trong đợt này chỉ dành cho các đơn vị trung ương. Đơn vị ở tỉnh đề nghị qua đợt xét của tỉnh.",
-    flags: "Số cờ thi đua mỗi cụm được đề nghị",
+    flags: "Số cờ thi đua mỗi cụm được đề nghị trong cả năm",
     published: "Số ngày làm việc công khai danh sách trước khi Hội đồng bỏ phiếu",
     publishedHint:
       "Trong thời gian đó ai cũng gửi ý kiến được. Với khen thưởng cấp nhà nước là ít nhất 10 ngày. Để trống thì không công khai.",
@@ -79,7 +79,7 @@ export const seasonMessages = defineMessages({
     awards: "Awards in this season",
     stateAwardsHint:
       "In this season only national units can ask for State awards. A province’s units ask in the province’s own season.",
-    flags: "Flags that each cluster may put forward",
+    flags: "Flags that each cluster may put forward in the whole year",
     published: "Working days for which nominees are published before the council votes",
     publishedHint:
       "Anyone may object during this time. State awards require at least 10 days. If left empty, nominees are not published.",

@@ -62,10 +62,10 @@ export const openingMessages = defineMessages({
           `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
         "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
         "no-places-of-kind": (names: string) =>
-          `Cụm không còn Cờ thi đua cho loại đối tượng này trong đợt; xin bỏ chọn: ${names}`,
+          `Cụm không còn Cờ thi đua cho loại đối tượng này trong năm; xin bỏ chọn: ${names}`,
         "no-places": () =>
-          "Cụm đã đề nghị đủ số Cờ thi đua của đợt này; xin bỏ chọn các đề nghị Cờ",
-        "no-places-in-bloc": () => "Khối đã đề nghị đủ số Cờ thi đua và Bằng khen của đợt này",
+          "Cụm đã đề nghị đủ số Cờ thi đua của năm nay; xin bỏ chọn các đề nghị Cờ",
+        "no-places-in-bloc": () => "Khối đã đề nghị đủ số Cờ thi đua và Bằng khen của năm nay",
       },
     },
     leftOut: "Không đưa vào danh sách lần này",
@@ -209,9 +209,9 @@ export const openingMessages = defineMessages({
           `These cannot be put on the list: ${names}. The reasons are shown below. Your other choices have been kept`,
         "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
         "no-places-of-kind": (names: string) =>
-          `The cluster has no flags left this season for this kind of nominee. Untick: ${names}`,
+          `The cluster has no flags left this year for this kind of nominee. Untick: ${names}`,
         "no-places": () => "The cluster has used all its flags. Untick the flag nominations",
-        "no-places-in-bloc": () => "The bloc has used all its flags and certificates this season",
+        "no-places-in-bloc": () => "The bloc has used all its flags and certificates this year",
       },
     },
     leftOut: "Not on the list this time",
