@@ -22,7 +22,7 @@ import { CorrectPersonPage } from "./correct.page.tsx";
 import { correctPersonMessages } from "./correct.messages.ts";
 import { correctionForm } from "./correct.rules.ts";
 import { proposedPath } from "../second-approval/proposed-path.rules.ts";
-import { findVoteAsDeputy, listOpenBallots } from "../../votes/seats/open-ballots.ts";
+import { findVoteAsDeputy, findOpenVote } from "../../votes/seats/open-ballots.ts";
 import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
 
 const dependencies = [
@@ -45,7 +45,8 @@ type CorrectPersonDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Corrects a person's name or email address. Access to the mailbox is enough to sign or vote, so
- * for holders of such roles, and for anyone who votes in an open session, the change needs a second approval, once an approver exists.
+ * for holders of such roles, and for anyone who votes in an open session, the change needs a
+ * second approval, once an approver exists.
  */
 export function correctPerson(
   deps: CorrectPersonDeps,
@@ -220,11 +221,10 @@ const findVotingSeat = async (
 ): Promise<{ readonly seat: PersonRole; readonly vote: OpenVote } | undefined> => {
   const [asDeputy, ...perSeat] = await Promise.all([
     findVoteAsDeputy(deps, person),
-    ...seats.map(async (seat) =>
-      (await listOpenBallots(deps, seat))
-        .filter(({ personId }) => personId === person.id)
-        .map(({ vote }) => ({ seat, vote })),
-    ),
+    ...seats.map(async (seat) => {
+      const vote = await findOpenVote(deps, seat, person.id);
+      return vote ? [{ seat, vote }] : [];
+    }),
   ]);
   const [first] = seats;
   return perSeat.flat().at(0) ?? (first && asDeputy && { seat: first, vote: asDeputy });

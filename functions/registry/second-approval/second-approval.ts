@@ -9,7 +9,7 @@ import {
   type ProposalParties,
 } from "./second-approval.rules.ts";
 import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
-import { listOpenBallots } from "../../votes/seats/open-ballots.ts";
+import { findOpenVote } from "../../votes/seats/open-ballots.ts";
 import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 
@@ -67,9 +67,7 @@ export async function loadApprovalNeed(
 ): Promise<{ readonly needsApproval: boolean; readonly duringVote?: OpenVote | undefined }> {
   const isGuarded = await needsSecondApproval(deps, seat, by);
   if (isGuarded && holderId === null) return { needsApproval: true };
-  const duringVote = (await listOpenBallots(deps, seat)).find(
-    ({ personId }) => holderId === null || personId === holderId,
-  )?.vote;
+  const duringVote = await findOpenVote(deps, seat, holderId);
   return { needsApproval: isGuarded || duringVote !== undefined, duringVote };
 }
 

@@ -1,3 +1,4 @@
+import type { Voter } from "../../../schemas/votes/session.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
@@ -5,28 +6,27 @@ import { seatKey } from "../../../schemas/work/obligation.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listSessionsOfSeat } from "./sessions-of-seat.ts";
 
-/** A person who votes in an open session. It does not tell whether they have voted. */
-export type OpenBallot = { readonly personId: string; readonly vote: OpenVote };
-
-/** Lists who votes in a seat in the sessions that are open or called, the first to close first. */
-export async function listOpenBallots(
+/**
+ * Finds the open or called session that closes first, of those in which a seat's holder has a ballot.
+ * If `holderId` is null, any holder counts. It does not tell whether they have voted.
+ */
+export async function findOpenVote(
   deps: Pick<Deps, "registry" | "sessions">,
   seat: Seat,
-): Promise<OpenBallot[]> {
-  const open = (await listSessionsOfSeat(deps, seat)).filter(({ state }) => state === "open");
-  const sessions = await Promise.all(open.map(({ id }) => deps.sessions.find(id)));
-  return sessions
-    .filter((session) => session !== undefined)
+  holderId: string | null,
+): Promise<OpenVote | undefined> {
+  const open = (await listSessionsOfSeat(deps, seat))
     .filter(({ state }) => state === "open")
-    .toSorted((a, b) => a.closesAt.localeCompare(b.closesAt))
-    .flatMap((session) =>
-      withCurrentHolders(session)
-        .electorate.filter((voter) => seatKey(voter) === seatKey(seat))
-        .map(({ personId }) => ({
-          personId,
-          vote: { title: session.title, closesAt: session.closesAt },
-        })),
-    );
+    .toSorted((a, b) => a.closesAt.localeCompare(b.closesAt));
+  const isHolder = (voter: Voter) =>
+    seatKey(voter) === seatKey(seat) && (holderId === null || voter.personId === holderId);
+  // One at a time, because a session with its electorate is large.
+  for (const { id } of open) {
+    const session = await deps.sessions.find(id);
+    if (session?.state === "open" && withCurrentHolders(session).electorate.some(isHolder))
+      return { title: session.title, closesAt: session.closesAt };
+  }
+  return undefined;
 }
 
 /** Finds an open session in which a person votes as somebody's deputy. */
