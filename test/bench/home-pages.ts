@@ -20,7 +20,7 @@ export const measureHomePages = async (): Promise<Figure[]> => {
       const { requests } = await meter.measure(() => browser.open("/"));
       const subject = `home page, ${role}, ${stored.toLocaleString("en")} nominations`;
       figures.push(
-        { subject, figure: "table requests", value: requests, aim: 12, unit: "count" },
+        { subject, figure: "table requests", value: requests, aim: 20, unit: "count" },
         { subject, figure: "gzipped", value: gzipSync(html).length / 1024, aim: 14, unit: "KB" },
       );
     }

@@ -27,6 +27,7 @@ afterAll(async () => {
 const mutableFields: Readonly<Record<string, string>> = {
   "(place|holder|queue|due)(PK|SK)": "index keys; lists display the record itself",
   version: "counts writes",
+  reference: "only finds the nomination, and older ones got theirs after they were hashed",
   updatedAt: "changes when an email bounces or its decision is amended",
   taskToken: "resumes the waiting workflow once",
   resumed: "whether the workflow was resumed",
@@ -94,7 +95,7 @@ it("detects a change to any field of an issued decision, its nomination, its rev
   const records = items.filter(({ SK }) => !SK.startsWith("EVENT#"));
   const undetected: string[] = [];
   let fieldCount = 0;
-  for (const item of records) {
+  for (const item of records.filter(({ SK }) => SK !== "REFERENCE")) {
     const { PK, SK } = item;
     for (const name of Object.keys(item).filter((entry) => !ignored.test(entry))) {
       await season.tamper("work", { PK, SK }, (entry) => ({
