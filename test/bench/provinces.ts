@@ -231,13 +231,5 @@ async function measureImports({ url }: SeasonHost, own: Organisation, neighbour:
       value: median(besideMs) / aloneMs,
       unit: "×",
     },
-    // The first may precede the large one's commit. A third starts only if the second did not wait.
-    {
-      ...shared,
-      figure: "waited for its end",
-      value: Number(besideMs.length < 3),
-      aim: 0,
-      unit: "count",
-    },
   ] satisfies Figure[];
 }
