@@ -88,11 +88,11 @@ export const nominationMessages = defineMessages({
       },
       headAsked: {
         title: "Đã gửi thư cho người đứng đầu",
-        next: "Khi người ấy xác nhận, báo cáo và tờ trình tự vào hồ sơ. Ông/bà làm tiếp các mục khác được.",
+        next: "Khi người ấy xác nhận, giấy tờ tự vào hồ sơ. Ông/bà làm tiếp các mục khác được.",
       },
       confirmed: {
         title: "Báo cáo và tờ trình đã vào hồ sơ",
-        next: "Nếu sau này sửa nội dung, hai giấy tờ phải được xác nhận lại.",
+        next: "Nếu sau này sửa nội dung, giấy tờ do hệ thống soạn phải được xác nhận lại.",
       },
       unheld: {
         title: "Chưa gửi thư nhắc cho ai",
@@ -191,11 +191,11 @@ export const nominationMessages = defineMessages({
       },
       headAsked: {
         title: "An email was sent to the head of the unit",
-        next: "Once the head confirms, the report and letter are added to the dossier. You can continue with the rest in the meantime.",
+        next: "Once the head confirms, the documents are added to the dossier. You can continue with the rest in the meantime.",
       },
       confirmed: {
         title: "The report and letter are in the dossier",
-        next: "If the text is changed later, they have to be confirmed again.",
+        next: "If the text is changed later, the generated documents have to be confirmed again.",
       },
       enough: {
         title: `No reminder was sent: all ${maxReminders} are used up`,

@@ -10,7 +10,8 @@ export const reportMessages = defineMessages({
     ready:
       "Hệ thống đã soạn xong từ những gì ông/bà trả lời. Còn một việc: người đứng đầu đơn vị xác nhận nội dung.",
     reopenedTitle: "Cần xác nhận lại",
-    reopened: "Nội dung đã sửa sau khi được xác nhận, nên hai giấy tờ cũ đã được bỏ ra khỏi hồ sơ.",
+    reopened:
+      "Nội dung đã sửa sau khi được xác nhận, nên giấy tờ do hệ thống soạn đã được bỏ ra khỏi hồ sơ.",
     missingTitle: "Còn vài chỗ chưa trả lời",
     missing: "Những gì đã điền vẫn được lưu. Trả lời xong, giấy tờ tự có.",
     fill: "Trả lời tiếp",
@@ -37,12 +38,12 @@ export const reportMessages = defineMessages({
       `Thư đã được gửi tới ${email}. Khi người ấy xác nhận, giấy tờ tự vào hồ sơ và ông/bà được báo. Trong lúc chờ, ông/bà làm tiếp các mục khác được.`,
     bouncedTitle: (email: string) => `Thư gửi tới ${email} không tới nơi`,
     bounced: "Xin kiểm tra địa chỉ dưới đây rồi gửi lại.",
-    doneTitle: "Hai giấy tờ đã có trong hồ sơ",
+    doneTitle: "Giấy tờ đã có trong hồ sơ",
     confirmedBy: (name: string, at: string) => `${name} đã xác nhận lúc ${at}.`,
-    reopens: "Nếu sửa nội dung, hai giấy tờ phải được xác nhận lại.",
+    reopens: "Nếu sửa nội dung, giấy tờ do hệ thống soạn phải được xác nhận lại.",
     editWarningTitle: (name: string) => `${name} đã xác nhận nội dung này`,
     editWarning:
-      "Nếu ông/bà sửa rồi lưu, dù chỉ một chữ, báo cáo và tờ trình ra khỏi hồ sơ cho tới khi được xác nhận lại. Lưu mà không sửa thì xác nhận vẫn còn.",
+      "Nếu ông/bà sửa rồi lưu, dù chỉ một chữ, giấy tờ do hệ thống soạn sẽ ra khỏi hồ sơ cho tới khi được xác nhận lại. Lưu mà không sửa thì xác nhận vẫn còn.",
     askAgain: "Gửi lại thư, hoặc đổi người xác nhận",
     back: "Về hồ sơ, làm mục tiếp theo",
     read: { "achievement-report": "Đọc báo cáo thành tích", "submission-letter": "Đọc tờ trình" },
@@ -75,7 +76,7 @@ export const reportMessages = defineMessages({
       lastYear: (figure: string) => `(năm trước: ${figure})`,
       doneTitle: "Đã xác nhận",
       done: (by: string) =>
-        `Hai giấy tờ đã vào hồ sơ và ${by} đã được báo. Ông/bà không cần làm gì thêm.`,
+        `Giấy tờ đã vào hồ sơ và ${by} đã được báo. Ông/bà không cần làm gì thêm.`,
       changedTitle: "Nội dung vừa được sửa",
       changed: "Lần xác nhận vừa rồi chưa được ghi. Xin đọc bản mới dưới đây rồi xác nhận.",
       sealedTitle: "Hồ sơ đã được nộp",
@@ -90,10 +91,10 @@ export const reportMessages = defineMessages({
       "They are generated from your answers. One step is left: the head of the unit confirms them.",
     reopenedTitle: "To be confirmed again",
     reopened:
-      "The text was changed after it had been confirmed, so both documents were removed from the dossier.",
+      "The text was changed after it had been confirmed, so the generated documents were removed from the dossier.",
     missingTitle: "Some questions are still open",
     missing:
-      "What you typed is saved. Once the questions are answered, both documents will be ready.",
+      "What you typed is saved. Once the questions are answered, the documents will be ready.",
     fill: "Continue answering",
     scoreTitle: "Your unit has not scored itself yet",
     score: "The points are part of the report, so that the head confirms everything at once.",
@@ -115,15 +116,15 @@ export const reportMessages = defineMessages({
     },
     askedTitle: (name: string) => `Waiting for ${name} to confirm`,
     asked: (email: string) =>
-      `An email was sent to ${email}. Once the head confirms, both documents are added to the dossier and you will be notified. You can continue with the rest in the meantime.`,
+      `An email was sent to ${email}. Once the head confirms, the documents are added to the dossier and you will be notified. You can continue with the rest in the meantime.`,
     bouncedTitle: (email: string) => `The email to ${email} was not delivered`,
     bounced: "Check the address below and send it again.",
-    doneTitle: "Both documents are in the dossier",
+    doneTitle: "The documents are in the dossier",
     confirmedBy: (name: string, at: string) => `${name} confirmed them at ${at}.`,
-    reopens: "If the text is changed, they have to be confirmed again.",
+    reopens: "If the text is changed, the generated documents have to be confirmed again.",
     editWarningTitle: (name: string) => `${name} has confirmed this text`,
     editWarning:
-      "If you change even one letter and save, the report and the letter leave the dossier until they are confirmed again. Saving without a change keeps the confirmation.",
+      "If you change even one letter and save, the generated documents leave the dossier until they are confirmed again. Saving without a change keeps the confirmation.",
     askAgain: "Send the email again, or ask someone else",
     back: "Back to the dossier for the next step",
     read: { "achievement-report": "Read the report", "submission-letter": "Read the letter" },
@@ -157,7 +158,7 @@ export const reportMessages = defineMessages({
       lastYear: (figure: string) => `(last year: ${figure})`,
       doneTitle: "Confirmed",
       done: (by: string) =>
-        `Both documents are in the dossier, and ${by} has been notified. There is nothing more for you to do.`,
+        `The documents are in the dossier, and ${by} has been notified. There is nothing more for you to do.`,
       changedTitle: "The text has just been changed",
       changed: "Your confirmation was not recorded. Read the current text below, then confirm it.",
       sealedTitle: "The dossier was submitted",

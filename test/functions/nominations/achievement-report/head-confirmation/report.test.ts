@@ -91,6 +91,8 @@ it("generates the letter from the merit line alone, if the unit uploaded its rep
   expect(page.text).toMatch(/Đọc tờ trình.*Liên kết 45 hộ nuôi ong/u);
   expect(page.text).not.toContain("Đọc báo cáo");
   await openLink(token, { seen: readSeenField(page), consent: "yes" });
+  expect((await openLink(token)).text).toContain("Giấy tờ đã vào hồ sơ");
+  expect((await callPage(manageReportConfirmation)).text).not.toMatch(/hai giấy tờ/iu);
   expect((await generatedDocuments()).map(({ name }) => name).toSorted()).toEqual([
     "Tờ trình.pdf",
     "achievement-report.pdf",
