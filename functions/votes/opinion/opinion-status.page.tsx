@@ -51,13 +51,16 @@ export const OpinionStatusNotice = ({ session, member, opinionStatus }: Props) =
 
 const statusText = (
   messages: (typeof opinionMessages)["vi"]["statuses"],
-  { body }: SessionSummary,
+  { body, allianceId }: SessionSummary,
   { name }: Voter,
   { status, names = [] }: DisplayedOpinionStatus,
 ): { readonly title: string; readonly next: string } => {
   switch (status) {
     case "entered":
-      return { title: messages.entered, next: messages.enteredNext[body] };
+      return {
+        title: messages.entered,
+        next: messages.enteredNext[allianceId === undefined ? body : "bloc"],
+      };
     case "differs":
       return { title: messages.differs(names.join("; ")), next: messages.differsNext };
     case "agreed":

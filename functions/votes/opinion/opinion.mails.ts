@@ -4,6 +4,7 @@ import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
   deadlineRow,
+  nameSessionContact,
   paragraph,
   sessionFactsBlock,
   buildSessionMail,
@@ -26,11 +27,11 @@ const messages = {
     },
     act: "Ông/bà mở phiếu bầu bằng đường dẫn dưới đây để xem điều đã nhập, xác nhận, hoặc bỏ phiếu khác đi. Đường dẫn này thay cho đường dẫn trong thư trước và chỉ dành riêng cho ông/bà.",
     button: "Mở phiếu bầu",
-    voted:
-      "Vị trí của ông/bà đã có phiếu, hoặc không bỏ phiếu trong vòng này; ý kiến vừa nhập không thay đổi điều đó. Nếu ông/bà không gửi tờ ý kiến nào, xin báo cho Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam; nếu có gửi, ông/bà không cần làm gì thêm.",
+    voted: (contact: string) =>
+      `Vị trí của ông/bà đã có phiếu, hoặc không bỏ phiếu trong vòng này; ý kiến vừa nhập không thay đổi điều đó. Nếu ông/bà không gửi tờ ý kiến nào, xin báo cho ${contact}; nếu có gửi, ông/bà không cần làm gì thêm.`,
     see: "Xem phiên",
-    wrong:
-      "Nếu ông/bà không gửi tờ ý kiến nào, xin tự bỏ phiếu trước khi phiên đóng, và báo cho Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    wrong: (contact: string) =>
+      `Nếu ông/bà không gửi tờ ý kiến nào, xin tự bỏ phiếu trước khi phiên đóng, và báo cho ${contact}.`,
   },
   compare: {
     subject: (member: string, due: string, title: string) =>
@@ -80,10 +81,10 @@ export const buildOpinionEnteredMail = (
             paragraph((other === undefined ? entered : agreed).counts),
             paragraph(entered.act),
             { kind: "button", label: entered.button, url: destination.ballot } as const,
-            paragraph(entered.wrong),
+            paragraph(entered.wrong(nameSessionContact(session))),
           ]
         : [
-            paragraph(entered.voted),
+            paragraph(entered.voted(nameSessionContact(session))),
             { kind: "button", label: entered.see, url: destination.session } as const,
           ]),
     ],

@@ -55,6 +55,7 @@ export const opinionMessages = defineMessages({
       enteredNext: {
         cluster:
           "Thành viên và Ban Tổ chức cán bộ đã được báo qua thư. Ý kiến chưa được tính cho đến khi Ban đọc bản quét và đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
+        bloc: "Thành viên đã được báo qua thư, và một người thứ hai được mời đọc lại. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
         council:
           "Thành viên đã được báo qua thư, và một thành viên khác của Hội đồng được mời đọc lại. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
       },
@@ -159,6 +160,7 @@ export const opinionMessages = defineMessages({
       enteredNext: {
         cluster:
           "The member and the appraisal desk have been notified by email. The opinion does not count until the desk has entered the same answers from the scan. If you made a mistake, correct it below and submit again.",
+        bloc: "The member has been notified by email, and a second person has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
         council:
           "The member has been notified by email, and another council member has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
       },

@@ -8,6 +8,7 @@ import {
   votingNoteBlocks,
   deadlineRow,
   deputyRecipient,
+  nameSessionContact,
   toMailId,
   paragraph,
   recusalBlocks,
@@ -23,8 +24,8 @@ const messages = {
       `Ông/bà vừa tiếp nhận từ ông/bà ${previousHolder} vai trò thành viên của ${body}. Một phiên bỏ phiếu của đơn vị này đang mở.`,
     vote: "Người tiền nhiệm chưa bỏ phiếu, nên quyền bỏ phiếu nay thuộc về ông/bà. Đường dẫn đã gửi cho người tiền nhiệm không còn dùng được; nếu người tiền nhiệm đã cử người thay thì việc cử đó cũng hết hiệu lực.",
     cast: "Phiếu của vị trí này đã được bỏ trước khi chuyển vai trò. Phiếu đó đã niêm phong và giữ nguyên hiệu lực; mỗi vị trí chỉ có một lá phiếu trong một vòng, nên ông/bà không bỏ phiếu trong vòng này. Không ai xem được phiếu đó chọn gì. Nếu có vòng hai, ông/bà là người bỏ phiếu. Ông/bà không cần làm gì thêm.",
-    quorumUnchanged:
-      "Số thành viên và số người cần có để phiên có kết quả không thay đổi. Phiếu đã bỏ trước khi chuyển vai trò, nếu có, vẫn giữ nguyên hiệu lực. Ông/bà không cần làm gì thêm; cần hỏi, xin liên hệ Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    quorumUnchanged: (contact: string) =>
+      `Số thành viên và số người cần có để phiên có kết quả không thay đổi. Phiếu đã bỏ trước khi chuyển vai trò, nếu có, vẫn giữ nguyên hiệu lực. Ông/bà không cần làm gì thêm; cần hỏi, xin liên hệ ${contact}.`,
   },
   deputyInvitation: {
     subject: (due: string, title: string) => `Cần bỏ phiếu thay, hạn ${due}: ${title}`,
@@ -43,8 +44,8 @@ const messages = {
       `${deputy} bỏ phiếu thay ông/bà trong phiên này, kể cả vòng hai nếu có. Đường dẫn của ông/bà không bỏ phiếu được nữa.`,
     deputy: "Người thay",
     back: "Khi người thay chưa bỏ phiếu, ông/bà có thể tự bỏ phiếu trở lại: mở đường dẫn bỏ phiếu trong thư mời và bấm “Tự bỏ phiếu trở lại”.",
-    wrong:
-      "Nếu ông/bà không cử người này, xin mở ngay đường dẫn bỏ phiếu trong thư mời để tự bỏ phiếu trở lại, và báo cho Ban Tổ chức cán bộ.",
+    wrong: (contact: string) =>
+      `Nếu ông/bà không cử người này, xin mở ngay đường dẫn bỏ phiếu trong thư mời để tự bỏ phiếu trở lại, và báo cho ${contact}.`,
   },
   ended: {
     subject: (title: string) => `Ông/bà không còn phải bỏ phiếu thay: ${title}`,
@@ -96,7 +97,7 @@ export const buildSeatHandoverMail = (
           ? [paragraph(messages.passed.cast)]
           : [
               paragraph(seatMessages.vi.obstacles[voteStatus.outcome]),
-              paragraph(messages.passed.quorumUnchanged),
+              paragraph(messages.passed.quorumUnchanged(nameSessionContact(session))),
             ]),
     ],
   );
@@ -146,7 +147,7 @@ export const buildDeputyNamedMail = (session: Session, voter: Voter, mandate: Ma
         },
       ]),
       paragraph(messages.named.back),
-      paragraph(messages.named.wrong),
+      paragraph(messages.named.wrong(nameSessionContact(session))),
     ],
   );
 

@@ -14,6 +14,10 @@ const messages = {
   session: "Phiên",
   body: "Đơn vị bình xét",
   deadline: "Hạn bỏ phiếu",
+  contact: {
+    national: "Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam",
+    bloc: "Liên minh HTX tỉnh",
+  },
   recused: (names: string) => `Ông/bà không bỏ phiếu cho: ${names}, vì cùng đơn vị hoặc cùng tỉnh.`,
   recusedByName: (names: string) =>
     `Ông/bà không bỏ phiếu cho: ${names}, vì là người được đề nghị hoặc người viết hồ sơ.`,
@@ -44,6 +48,10 @@ const unindexedMailKinds = new Set<MailKind>([
   "ballot-reminder",
   "mandate-ended",
 ]);
+
+/** Names the office to which a voter reports a problem. */
+export const nameSessionContact = ({ allianceId }: Pick<Session, "allianceId">): string =>
+  messages.contact[allianceId === undefined ? "national" : "bloc"];
 
 /** Builds an email about a session from content blocks, adding the greeting. */
 export const buildSessionMail = (
