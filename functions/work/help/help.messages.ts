@@ -3,11 +3,12 @@ import { revisionWorkingDays, stages } from "../../../schemas/catalogue/stages.t
 import { maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
+import { type Audience, audiences } from "../../platform/pure/audiences.ts";
 import type { HelpRole } from "../../platform/site/navigation.rules.ts";
 
 /** A step or a question, with the page on which it is done. */
 export type HelpEntry = readonly [title: string, text: string, link?: HelpLink];
-type HelpLink = readonly [label: string, href: string];
+type HelpLink = readonly [label: string, href: string, audience?: Audience];
 
 type Guide = {
   readonly audience: string;
@@ -30,7 +31,7 @@ const vi: Guides = {
       [
         "Chọn hình thức khen thưởng",
         "Ở trang",
-        ["Đề nghị khen thưởng mới", routes.newNomination()],
+        ["Đề nghị khen thưởng mới", routes.newNomination(), audiences.officers],
       ],
       [
         "Tải lên giấy tờ đã có",
@@ -85,7 +86,7 @@ const vi: Guides = {
       [
         "Tỉnh thẩm định xong thì làm gì?",
         "Mỗi đợt xét, tỉnh gửi một tờ trình cho các hồ sơ đã đồng ý, ở trang",
-        ["Tờ trình", routes.submissions()],
+        ["Tờ trình", routes.submissions(), audiences.provinceManagers],
       ],
       [
         "Không tìm thấy thư?",
@@ -95,7 +96,7 @@ const vi: Guides = {
       [
         "Tôi sắp vắng mặt?",
         `Ông/bà cử được người làm thay trong tối đa ${maxStandInDays} ngày, ở trang`,
-        ["Cử người làm thay", routes.standIn()],
+        ["Cử người làm thay", routes.standIn(), audiences.reviewers],
       ],
     ],
   },
@@ -152,7 +153,7 @@ const vi: Guides = {
       [
         "Không tìm thấy thư?",
         "Ông/bà đăng nhập rồi yêu cầu gửi lại đường dẫn ở trang",
-        ["Chờ ký", routes.toSign()],
+        ["Chờ ký", routes.toSign(), audiences.chairman],
       ],
       [
         "Ký rồi mới thấy sai?",
@@ -172,12 +173,12 @@ const vi: Guides = {
       [
         "Gỡ hồ sơ bị vướng",
         "Mỗi dòng ghi ai chưa làm gì, kèm nút để xử lý, ở trang",
-        ["Hồ sơ đang xét", routes.desk()],
+        ["Hồ sơ đang xét", routes.desk(), audiences.desk],
       ],
       [
         "Giữ danh bạ luôn đúng",
         "Vai trò, địa chỉ thư, cụm và đợt xét ở trang",
-        ["Danh bạ", routes.registry()],
+        ["Danh bạ", routes.registry(), audiences.desk],
       ],
     ],
     questions: [
@@ -210,7 +211,11 @@ const en: Guides = {
     audience: "cooperatives",
     title: "How to submit a dossier",
     steps: [
-      ["Choose the award", "On the page", ["New nomination", routes.newNomination()]],
+      [
+        "Choose the award",
+        "On the page",
+        ["New nomination", routes.newNomination(), audiences.officers],
+      ],
       [
         "Upload the documents that you have",
         "Word files (.docx), PDFs or photos. A missing report or submission letter can be generated.",
@@ -270,7 +275,7 @@ const en: Guides = {
       [
         "What follows a province’s review?",
         "The province sends one submission per season for the approved dossiers, on the page",
-        ["Submissions", routes.submissions()],
+        ["Submissions", routes.submissions(), audiences.provinceManagers],
       ],
       [
         "What if I cannot find the email?",
@@ -280,7 +285,7 @@ const en: Guides = {
       [
         "What if I will be away?",
         `Someone can act for you for up to ${maxStandInDays} days. Use the page`,
-        ["Name a stand-in", routes.standIn()],
+        ["Name a stand-in", routes.standIn(), audiences.reviewers],
       ],
     ],
   },
@@ -340,7 +345,7 @@ const en: Guides = {
       [
         "What if I cannot find the email?",
         "Sign in and ask for a new link on the page",
-        ["To sign", routes.toSign()],
+        ["To sign", routes.toSign(), audiences.chairman],
       ],
       [
         "What if I find a mistake after signing?",
@@ -356,12 +361,12 @@ const en: Guides = {
       [
         "Help a stalled dossier",
         "Each row says who has not done what, and has the button that helps, on",
-        ["the board", routes.desk()],
+        ["the board", routes.desk(), audiences.desk],
       ],
       [
         "Keep the registry right",
         "Roles, email addresses, clusters and seasons are in",
-        ["the registry", routes.registry()],
+        ["the registry", routes.registry(), audiences.desk],
       ],
     ],
     questions: [

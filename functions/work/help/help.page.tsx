@@ -61,11 +61,16 @@ export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
   );
 };
 
-const EntryText = ({ entry: [, text, link] }: { readonly entry: HelpEntry }) =>
-  link ? (
+/** Anyone may read any role's help, so a page that would refuse the reader is only named. */
+const EntryText = ({ entry: [, text, link] }: { readonly entry: HelpEntry }) => {
+  const { viewer } = usePageContext();
+  if (!link) return <>{text}</>;
+  const [label, href, audience] = link;
+  const mayOpen =
+    !viewer || !audience || viewer.seats.some(({ role }) => audience.roles.includes(role));
+  return (
     <>
-      {text} <a href={link[1]}>{link[0]}</a>.
+      {text} {mayOpen ? <a href={href}>{label}</a> : `“${label}”`}.
     </>
-  ) : (
-    <>{text}</>
   );
+};
