@@ -35,7 +35,7 @@ export const SearchPage = ({ form, matches = [], isErased = false }: SearchProps
         </Notice>
       )}
       <PageHead title={messages.title} lead={messages.lead} />
-      <Form form={form}>
+      <Form form={form} autocomplete="off">
         <FormFields form={form} />
         <Button>{messages.find}</Button>
       </Form>

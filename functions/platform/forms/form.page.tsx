@@ -28,6 +28,8 @@ type FormProps = StateProps & {
   readonly class?: string;
   /** Includes radio buttons and checkboxes in the draft. A consent box and a verdict named `answer` stay out. */
   readonly draftChoices?: boolean;
+  /** With `off`, neither the browser nor the draft script keeps what was typed. */
+  readonly autocomplete?: "off";
   readonly children?: Child;
 };
 
@@ -37,6 +39,7 @@ export const Form = ({
   action: givenAction,
   class: className,
   draftChoices = false,
+  autocomplete,
   children,
 }: FormProps) => {
   const pageContext = usePageContext();
@@ -46,6 +49,7 @@ export const Form = ({
       method="post"
       action={action}
       class={className}
+      autocomplete={autocomplete}
       data-draft-choices={draftChoices ? "" : undefined}
     >
       <CsrfField />

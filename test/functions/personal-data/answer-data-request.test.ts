@@ -74,6 +74,11 @@ describe("export", () => {
     expect(json.match(/[\w.]+@[\w.]+/gu)).toEqual(["hoa@poko.example"]);
   });
 
+  it("leaves no searched address in the administrator's browser", async () => {
+    const { html } = parsePage(await post({ who: "" }));
+    expect(html).toMatch(/<form method="post"[^>]* autocomplete="off"/u);
+  });
+
   it("finds a nominee by name and unit, apart from a namesake", async () => {
     const nominee = { kind: "individual", name: "A Dũng", organisationId: "htx-po-ko" } as const;
     const drafts = [
