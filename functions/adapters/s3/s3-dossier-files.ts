@@ -89,6 +89,8 @@ export const s3DossierFiles = (
 
     parseOpinionKey: (key) => {
       const [folder, session, person, file, ...rest] = key.split("/");
+      // The key of a session's signed minutes has the same shape, with the slot for the member.
+      if (person === "minutes") return;
       const sessionId = Id.safeParse(session);
       const personId = Slug.safeParse(person);
       const isExtraPage = rest.join("/") === "add";
