@@ -471,7 +471,8 @@ const refuseUnit = async (page: Page) => {
   await page.locator("#errors").waitFor();
 };
 
-const openIssued = (page: Page) => page.locator("#signed ~ table a").first().click();
+const openIssued = (page: Page) =>
+  page.locator("#signed ~ table tr:has(.file-link) th a").first().click();
 
 const amend = async (page: Page, act: "correct" | "revoke") => {
   await openIssued(page);
@@ -483,7 +484,7 @@ const previewEmptyRevocation = async (page: Page) => {
   await page.locator("button[value=preview]").click();
 };
 
-const openWaiting = (page: Page) => page.locator("#waiting ~ table a").first().click();
+const openWaiting = (page: Page) => page.locator("#signed ~ table a").first().click();
 
 const cancel = async (page: Page) => {
   await openWaiting(page);

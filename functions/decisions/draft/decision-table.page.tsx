@@ -133,7 +133,7 @@ const Numbered = ({ decision }: CellProps) => {
   const count = unrevokedAwardees(decision).length;
   return (
     <>
-      <strong class="date">{formatDecisionNumber(number)}</strong>
+      <strong>{formatDecisionNumber(number)}</strong>
       {state === "published" && !amends && count > 0 && (
         <div class="file-link">
           <a href={routes.decisionCertificatesPdf(id)}>
