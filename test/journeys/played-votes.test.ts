@@ -28,7 +28,10 @@ let records: StoredRecord[];
 beforeAll(async () => {
   season = await startSeasonHost();
   const registry = join(import.meta.dirname, "votes/council-of-fifteen.json");
-  await season.invoke("LoadRegistry", JSON.parse(await readFile(registry, "utf8")));
+  const file = JSON.parse(await readFile(registry, "utf8"));
+  // Places count per year, and the first vote takes three. The tie needs two more.
+  file.seasons[0].flagsPerCluster = 5;
+  await season.invoke("LoadRegistry", file);
   cluster = await playCluster(season);
   tie = await playTie(season);
   await settleTie(season.url, tie.chair, chosenByChair(), chairReason);
