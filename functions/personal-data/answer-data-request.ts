@@ -31,7 +31,10 @@ type RequestDeps = DepsFrom<typeof dependencies>;
 const maxUnits = 10;
 
 /** Even the search is a POST, so that no name or address appears in a URL or its logs. */
-export async function answerRequest(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
+export async function answerDataRequest(
+  deps: RequestDeps,
+  request: AuthorisedRequest,
+): Promise<Reply> {
   const { form, language } = request;
   const step = form.get("step");
   if (step === null) return search(deps, request);
@@ -73,7 +76,10 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
       if (who.includes("@")) {
         const { data: email } = Email.safeParse(who.toLowerCase());
         if (email === undefined) return { errors: { who: errors.email } };
-        return showSubject(deps, request, await loadSubject(deps, { email }));
+        const subject = await loadSubject(deps, { email });
+        if (!subject.person && subject.objections.length === 0)
+          return { errors: { who: errors.unknownEmail } };
+        return showSubject(deps, request, subject);
       }
       if (unit === undefined) return { errors: { unit: errors.unit } };
       const byEnd = await deps.registry.searchAllUnits(unit, "end");
@@ -130,5 +136,5 @@ async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Sub
 export const handler = page({
   name: "answer-data-request",
   for: audiences.administrators,
-  run: inject(dependencies, answerRequest),
+  run: inject(dependencies, answerDataRequest),
 });

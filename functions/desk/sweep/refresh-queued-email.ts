@@ -3,6 +3,7 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { loadReviewingSeats, loadPendingWork } from "../../nominations/stages/pending-work.ts";
 import { loadWorkOfLink } from "../../work/records/load-linked-work.ts";
+import { extractRequests } from "../../nominations/questions/council-requests.rules.ts";
 import type { WorkDeps } from "../../work/records/work-deps.ts";
 import { holdsSeat } from "../../auth/holds-seat.ts";
 
@@ -17,11 +18,23 @@ export async function refreshQueuedEmail(deps: WorkDeps, mail: Mail): Promise<Ma
     const nomination = await deps.nominations.find(about[0] ?? "");
     return nomination?.state === "returned" ? mail : undefined;
   }
+  if (kind === "council-asked" && !(await isCouncilWaiting(deps, link.subjectId))) return undefined;
   if (link.purpose === "report" || link.purpose === "office")
     return (await isLinkActionPending(deps, link)) ? mail : undefined;
   const today = toLocalDate(deps.clock.now());
   const isSeated = await holdsSeat(deps, link.deputyFor ?? link.personId, link, today);
   return isSeated && (await isLinkActionPending(deps, link)) ? mail : undefined;
+}
+
+/** A request can still be answered after its vote, but the email names the vote's deadline. */
+async function isCouncilWaiting(deps: WorkDeps, nominationId: string): Promise<boolean> {
+  const requests = extractRequests(await deps.nominations.listEvents(nominationId));
+  const sessions = await Promise.all(
+    requests
+      .filter(({ answer }) => !answer)
+      .map(({ sessionId }) => deps.taskSources.findSessionHead(sessionId)),
+  );
+  return sessions.some((session) => session?.state === "open");
 }
 
 /** Returns whether the action that a link permits is still outstanding. */

@@ -58,8 +58,9 @@ export function answerMeeting(
     const stored = await loadContext(deps, request);
     const marked = await loadMeetingWithdrawals(deps, stored.meeting);
     // Saving raises the version, so a form that was shown before the withdrawal confirms nothing.
-    const isSaved = marked && method === "POST" && findOrganiserSeat(viewer, stored.bloc);
-    const current = isSaved ? await deps.sessions.saveMeeting(marked) : marked;
+    const mayChange = stored.mayConfirm || findOrganiserSeat(viewer, stored.bloc) !== undefined;
+    const current =
+      marked && method === "POST" && mayChange ? await deps.sessions.saveMeeting(marked) : marked;
     const context = { ...stored, meeting: current ?? stored.meeting };
     const { meeting, files, bloc } = context;
     if (method === "GET" && query.has("file")) {

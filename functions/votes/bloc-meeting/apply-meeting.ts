@@ -42,7 +42,12 @@ export async function applyMeeting(
   const overseer = overseerSeat(bloc);
   const holder =
     state === "waiting"
-      ? ((await findSecondPersons(deps, overseer, authors, meeting.sent?.at))?.seat ?? overseer)
+      ? ((
+          await findSecondPersons(deps, overseer, authors, {
+            at: meeting.sent?.at,
+            barredUnitIds: bloc.members,
+          })
+        )?.seat ?? overseer)
       : leaderSeat(bloc);
   await mapInBatches(entries, (entry) =>
     state === "confirming"

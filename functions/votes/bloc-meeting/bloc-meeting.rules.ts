@@ -148,7 +148,7 @@ export function isMeetingCurrent(
   );
 }
 
-/** A reviewer confirms, unless they wrote the record or hold a seat in a member unit. */
+/** A reviewer or the desk confirms, if independent of the authors and without a seat in a member unit. */
 export const mayConfirmMeeting = (
   viewer: Viewer,
   bloc: Cluster,

@@ -65,5 +65,8 @@ export async function hasConfirmer(
   authorIds: readonly string[],
 ): Promise<boolean> {
   const authors = await deps.registry.findPeople(authorIds);
-  return (await findSecondPersons(deps, overseerSeat(bloc), authors)) !== undefined;
+  const found = await findSecondPersons(deps, overseerSeat(bloc), authors, {
+    barredUnitIds: bloc.members,
+  });
+  return found !== undefined;
 }

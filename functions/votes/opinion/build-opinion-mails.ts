@@ -125,7 +125,7 @@ const loadSecondReaders = async (
   const firstReaders = await deps.registry.findPeople([by]);
   if (session.body === "cluster") {
     const overseer = await loadOverseerSeat(deps, session);
-    const { people = [] } = (await findSecondPersons(deps, overseer, firstReaders, at)) ?? {};
+    const { people = [] } = (await findSecondPersons(deps, overseer, firstReaders, { at })) ?? {};
     return people.map(({ id, name, email }) => ({ personId: id, name, email }));
   }
   const { electorate } = withCurrentHolders(session);

@@ -1,9 +1,16 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { administratorSeat, deskSeat } from "../../../schemas/work/obligation.ts";
 import { areIndependent } from "../../platform/pure/people/independence.ts";
 import type { Deps } from "../../ports/deps.ts";
+
+type Options = {
+  /** When the authors acted. */
+  readonly at?: Instant | undefined;
+  /** A person with a seat in one of these units is not asked. */
+  readonly barredUnitIds?: readonly string[];
+};
 
 /**
  * Finds who is asked to check what some people did in a cluster or bloc: the independent holders of
@@ -13,11 +20,19 @@ export async function findSecondPersons(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   overseer: Seat,
   authors: readonly Person[],
-  at: Instant = clock.now(),
+  { at = clock.now(), barredUnitIds = [] }: Options = {},
 ): Promise<{ readonly seat: Seat; readonly people: readonly Person[] } | undefined> {
+  const today = toLocalDate(clock.now());
+  const barredIds = (
+    await Promise.all(barredUnitIds.map((id) => registry.listSeatsByOrganisation(id)))
+  )
+    .flat()
+    .filter((term) => isInForce(term, today))
+    .map(({ personId }) => personId);
   for (const seat of [overseer, deskSeat, administratorSeat]) {
-    const people = (await registry.listSeatHolders(seat, toLocalDate(clock.now())))
+    const people = (await registry.listSeatHolders(seat, today))
       .map(({ person }) => person)
+      .filter(({ id }) => !barredIds.includes(id))
       .filter((person) => authors.every((author) => areIndependent(author, person, at)));
     if (people.length > 0) return { seat, people };
   }

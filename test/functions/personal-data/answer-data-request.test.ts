@@ -3,7 +3,7 @@ import * as z from "zod";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { indexAddresses } from "../../../functions/adapters/dynamodb/migrations/index-addresses.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
-import { answerRequest } from "../../../functions/personal-data/answer-data-request.ts";
+import { answerDataRequest } from "../../../functions/personal-data/answer-data-request.ts";
 import { findOrBuildPerson } from "../../../functions/registry/people/find-or-build-person.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
@@ -25,7 +25,7 @@ afterEach(() => deps.close());
 const at = "2022-10-03T02:00:00.000Z";
 const table = () => dynamoWorkTable(localConfig.tables.work);
 const post = (fields: Record<string, string>) =>
-  answerRequest(
+  answerDataRequest(
     deps,
     aSignedInRequest(signedInAs("admin"), { method: "POST", form: new URLSearchParams(fields) }),
   );
@@ -104,6 +104,7 @@ describe("export", () => {
     [{ who: "a@" }, "chưa đúng dạng"],
     [{ who: "Y Hoa" }, "Ghi tên đơn vị"],
     [{ who: "Y Hoa", unit: "Không Có" }, "Không có đơn vị nào"],
+    [{ who: "la@kontum.example" }, "Không có tài khoản hay ý kiến nào mang địa chỉ này"],
     [{ who: "Vô Danh", unit: "Pô Kô" }, "không có ai"],
   ])("explains the search %j", async (fields, error) => {
     const reply = await post(fields);

@@ -120,7 +120,7 @@ describe("the secrecy of a council member's request", () => {
       expect([stored, ...shown].join()).not.toContain(mark);
   });
 
-  it("shows the same page and sends the same email, whoever asked or has voted", async () => {
+  it("shows the same page and sends the same email, no matter who asked or has voted", async () => {
     await deps.cast("council-1", agreeTo(1));
     expect((await ballotOf("council-1")).links.map(({ href }) => href).join()).toContain(
       `${id}/requests`,
@@ -157,6 +157,13 @@ describe("a council member's request", () => {
     expect(await refreshQueuedEmail(deps, mail)).toBeDefined();
     await answer({ to: "2", "answer-2": "45 hộ." });
     expect([await tasks(), await refreshQueuedEmail(deps, mail)]).toEqual([[], undefined]);
+  });
+
+  it("brings no reminder once the vote has ended", async () => {
+    await ask("council-2", text);
+    const mail = deps.mails.find(({ kind }) => kind === "council-asked")!;
+    await deps.sessions.save({ ...(await deps.loadSession(1)), state: "cancelled" });
+    expect(await refreshQueuedEmail(deps, mail)).toBeUndefined();
   });
 
   it("is answered with files that every member can open, and that stay out of the dossier", async () => {

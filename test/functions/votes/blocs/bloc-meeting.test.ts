@@ -6,6 +6,7 @@ import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.
 import { answerMeeting } from "../../../../functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "../../../../functions/votes/bloc-meeting/record-meeting.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import {
   aBloc,
@@ -266,15 +267,29 @@ it("gives the place of a winner that withdraws before the confirmation to the ne
   expect(await deps.sessions.find(deps.sessionId)).toMatchObject({ flagPlaces: 0, meritPlaces: 2 });
 });
 
-it("shows a withdrawal that was never marked on the record before it can be confirmed", async () => {
-  await sendResult(["1", "none", "none"]);
-  const seen = (await open("lan")).hidden("seen");
-  vi.spyOn(deps.sessions, "saveMeeting").mockRejectedValueOnce(new Error("interrupted"));
-  await withdraw(1);
-  const page = await open("lan", { act: "confirm", checked: "yes", seen });
-  expect([page.status, page.text]).toEqual([409, expect.stringContaining("Đã rút hồ sơ")]);
-  await open("lan", { act: "confirm", checked: "yes", seen: page.hidden("seen") });
-  expect((await deps.nominations.findStage(anId("n", 2), 1))?.answer?.outcome).toBe("not-chosen");
+it.each(["lan", "desk"])(
+  "shows %s a withdrawal that was never marked on the record before it can be confirmed",
+  async (who) => {
+    await sendResult(["1", "none", "none"]);
+    const seen = (await open(who)).hidden("seen");
+    vi.spyOn(deps.sessions, "saveMeeting").mockRejectedValueOnce(new Error("interrupted"));
+    await withdraw(1);
+    const page = await open(who, { act: "confirm", checked: "yes", seen });
+    expect([page.status, page.text]).toEqual([409, expect.stringContaining("Đã rút hồ sơ")]);
+    await open(who, { act: "confirm", checked: "yes", seen: page.hidden("seen") });
+    expect((await deps.nominations.findStage(anId("n", 2), 1))?.answer?.outcome).toBe("not-chosen");
+  },
+);
+
+it("asks the desk to confirm if the only reviewer has a seat in a member unit", async () => {
+  await start();
+  const { organisationId } = deps.viewer("can-bo-5").seats[0]!;
+  const roles = [{ role: "officer", organisationId, personId: "lan", from: "2022-01-01" }];
+  await deps.importRegistryFile(RegistryFile.parse({ roles }));
+  await record("can-bo-1", ["1", "2", "3"]);
+  await uploadMinutes();
+  await act("can-bo-1", "send");
+  expect(await blocTasks("desk")).toEqual(["blocMeeting"]);
 });
 
 it("leaves a place empty that is given up after the confirmation", async () => {
