@@ -400,7 +400,8 @@ export const helpMessages = defineMessages({
     helpFor: "Trợ giúp cho",
     questions: "Câu hỏi thường gặp",
     more: "Cần hỏi thêm",
-    phoneLead: "Xin gọi Ban Tổ chức cán bộ và đọc mã ở đầu hồ sơ, ví dụ 26-0412.",
+    nationalOffice: "Ban Tổ chức cán bộ",
+    phoneLead: (office: string) => `Xin gọi ${office} và đọc mã ở đầu hồ sơ, ví dụ 26-0412.`,
     phone: (line: string) => `Gọi ${line}`,
   },
   en: {
@@ -408,8 +409,9 @@ export const helpMessages = defineMessages({
     helpFor: "Help for",
     questions: "Common questions",
     more: "Anything else",
-    phoneLead:
-      "Phone the Organisation and Personnel Board, and read out the reference at the top of the dossier, such as 26-0412.",
+    nationalOffice: "the Organisation and Personnel Board",
+    phoneLead: (office) =>
+      `Phone ${office}, and read out the reference at the top of the dossier, such as 26-0412.`,
     phone: (line) => `Phone ${line}`,
   },
 });

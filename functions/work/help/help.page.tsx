@@ -8,7 +8,7 @@ import { type HelpRole, helpRoles } from "../../platform/site/navigation.rules.t
 import { type HelpEntry, helpMessages } from "./help.messages.ts";
 
 export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
-  const { language, helpLine } = usePageContext();
+  const { language, helpLine, ownAlliance } = usePageContext();
   const messages = helpMessages[language];
   const { audience, title, steps, questions } = messages.guides[helpRole];
   return (
@@ -40,7 +40,7 @@ export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
       </section>
       <section class="card" aria-labelledby="more">
         <h2 id="more">{messages.more}</h2>
-        <p>{messages.phoneLead}</p>
+        <p>{messages.phoneLead(ownAlliance?.name ?? messages.nationalOffice)}</p>
         {helpLine !== undefined && (
           <ButtonLink href={toTelUrl(helpLine)}>{messages.phone(helpLine)}</ButtonLink>
         )}

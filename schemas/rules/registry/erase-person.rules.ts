@@ -13,7 +13,8 @@ export const withoutContactData = ({ formerly, ...person }: Person): Person => (
 
 /** Whether a unit's phone number is this person's own. */
 const isRepresentedBy = ({ phone, representative }: Organisation, person: Person): boolean =>
-  phone !== undefined && (representative === person.name || phone === person.phone);
+  phone !== undefined &&
+  (representative === person.name || phone.replaceAll(" ", "") === person.phone);
 
 /** Returns the same object if the unit has no phone number of this person. */
 export function withoutPhonesOf(unit: Organisation, person: Person): Organisation {

@@ -205,6 +205,15 @@ describe("erasure", () => {
     },
   );
 
+  it("removes a unit's phone that is the person's own, although a sheet wrote it with spaces", async () => {
+    const unit = { ...(await deps.registry.findOrganisation("htx-po-ko")), phone: "0911 222 333" };
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit] }));
+    await deps.registry.savePhone("hoa", "0911222333");
+    await endSeatsOf("hoa");
+    await erase({ person: "hoa" });
+    expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBeUndefined();
+  });
+
   it("removes a refused applicant's phone, but not a waiting one's", async () => {
     const person = { id: "mo", name: "Rơ Mơ", email: "mo@iamonong.example" };
     const joining = {

@@ -28,6 +28,14 @@ it("states the catalogue's numbers, and is linked from the header", async () => 
   expect(html).toContain('<a class="to-help" href="/help/officer">Trợ giúp</a>');
 });
 
+it("names the province's alliance on a server for one province", async () => {
+  const request = aSignedInRequest(signedInAs("hoa"), { params: { role: "officer" } });
+  const ownAlliance = { name: "Liên minh HTX tỉnh Đắk Lắk", province: "Đắk Lắk" };
+  const pageContext = { ...request.pageContext, ownAlliance };
+  const { text } = parsePage(await showHelp({ ...request, pageContext }));
+  expect(text).toContain("Xin gọi Liên minh HTX tỉnh Đắk Lắk và đọc mã");
+});
+
 it("has no page for an unknown role", async () => {
   await expect(open("constructor")).rejects.toMatchObject({ name: "NotFound" });
 });
