@@ -101,7 +101,7 @@ export const noticeMessages = defineMessages({
     kept: {
       title: "What cannot be erased",
       items: [
-        "Dossiers, including drafts, with their papers, history, the address of whoever confirmed them and the text of answered objections. They are archive records, and a change would break their verification.",
+        "Dossiers, including drafts, with their papers, history, the address of the person who confirmed them and the text of answered objections. They are archive records, and a change would break their verification.",
         "Voter lists, decisions and the log of roles, including the email addresses in them. They prove who was entitled to decide.",
         "Names, past roles and awards. Issued documents refer to them.",
       ],

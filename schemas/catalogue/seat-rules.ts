@@ -9,7 +9,7 @@ export const seatRules = {
   /** The time allowed for answering a cooperative's join request before the desk is also asked. */
   workingDaysToConfirm: 3,
   /**
-   * For this many days after an appointment or a change of address, the person and whoever made it
+   * For this many days after an appointment or a change of address, the person and the author of the change
    * are not independent of each other.
    */
   coolingOffDays: 30,

@@ -18,9 +18,6 @@ export const indexPartitions = {
    * queries.
    */
   placeOfEmail: (email: string) => `EMAILS#${sha256Hex(email.toLowerCase()).slice(0, 2)}`,
-  /** All 256 email shards. */
-  placesOfEmails: () =>
-    Array.from({ length: 256 }, (_, shard) => `EMAILS#${shard.toString(16).padStart(2, "0")}`),
   placeOfClusters: (year: number, allianceId?: string) => scoped(`CLUSTERS#${year}`, allianceId),
   placeOfAwards: (year: number) => `AWARDS#${year}`,
   placeOfSeasons: (allianceId?: string) => scoped("SEASONS", allianceId),

@@ -20,8 +20,8 @@ export type TableWrite =
   | {
       readonly put: ItemKey & Readonly<Record<string, unknown>>;
       readonly when?: Condition;
-      /** Saves the member rows of an item that is known to stay in the same tracked lists. */
-      readonly isListed?: boolean;
+      /** Set for an item that is known to stay in the same tracked lists. */
+      readonly skipsMemberRows?: boolean;
       /** Set by `buildClaimWrite`. */
       readonly claim?: Claim;
     }

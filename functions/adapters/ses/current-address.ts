@@ -11,7 +11,7 @@ const codeKinds = new Set<MailKind>([
   "first-administrator",
 ]);
 
-/** Goes by the id, which the notices that earlier releases queued have too. */
+/** Matches the mail id, so that notices queued by earlier releases are recognised too. */
 const isNoticeToFormerAddress = ({ id }: Mail): boolean => /^record-corrected-.+-old/u.test(id);
 
 /**

@@ -5,7 +5,7 @@ import { dayBefore, toLocalDate, isInForce } from "../../../schemas/values/dates
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { buildNoReviewerAlerts } from "../../nominations/dossier/recipients.ts";
-import { type ResendDeps, resendLinksOfSeat } from "../../registry/people/resend-moved-links.ts";
+import { type ReissueDeps, resendLinksOfSeat } from "../../registry/people/resend-moved-links.ts";
 import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
 import { seatMergedEmail } from "./merged.mails.ts";
 import {
@@ -16,7 +16,7 @@ import {
   seatAfterMergers,
 } from "../../registry/merge/mergers.rules.ts";
 
-export type MergerDeps = ResendDeps;
+export type MergerDeps = ReissueDeps;
 
 const nominationsPerStep = 50;
 

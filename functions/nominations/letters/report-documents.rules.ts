@@ -65,15 +65,12 @@ export const findMissingReportFields = (
   const { nomination, season } = facts;
   const { kind, position = "" } = nomination.nominee;
   const [outline, answers] = [outlineFor(facts), getReportAnswers(nomination, season.year)];
+  const missingMerit = nomination.achievements === "" ? [meritAnswer] : [];
   return [
     ...(kind === "individual" && position === ""
       ? [{ part: "awards", key: "position", label: positionLabel } as const]
       : []),
-    ...(hasOwnReport(files)
-      ? nomination.achievements === ""
-        ? [meritAnswer]
-        : []
-      : findMissingAnswers(outline, answers)),
+    ...(hasOwnReport(files) ? missingMerit : findMissingAnswers(outline, answers)),
     ...[
       ...listAnsweredQuestions(outline, answers).map(
         ({ question: { key, ask }, text }) => ({ part: "text", key, label: ask, text }) as const,

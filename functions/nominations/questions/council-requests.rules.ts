@@ -28,7 +28,7 @@ export function buildAddendumFacts(files: readonly AcceptedFile[]): NewEvent["fa
 export function selectRequests(questions: readonly Question[], ofSession?: Id): CouncilRequest[] {
   return questions.flatMap((question) => {
     const { askedIn: sessionId, due = question.at } = question.facts;
-    if (sessionId === undefined || sessionId !== (ofSession ?? sessionId)) return [];
+    if (sessionId === undefined || (ofSession !== undefined && sessionId !== ofSession)) return [];
     const files = AddendumFile.array().parse(
       JSON.parse(question.answer?.facts["addendum"] ?? "[]"),
     );

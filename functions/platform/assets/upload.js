@@ -134,6 +134,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     const uploads = files
       .filter((file) => !sent.has(file))
       .map((file) => {
+        // A photo that cannot be decoded is sent as it is, and `notShrunk` tells the user.
         queue = queue.then(() => shrinkPhoto(file)).catch(() => undefined);
         return { file, shrunk: queue };
       });

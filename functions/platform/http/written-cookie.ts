@@ -3,6 +3,7 @@ import { deflateRawSync, inflateRawSync } from "node:zlib";
 import * as z from "zod";
 import { listOwnWrites, markViewOnly, noteOwnWrites } from "../own-writes.ts";
 import type { Reply } from "../reply.ts";
+import { reportHandledError } from "../report-failure.ts";
 import { parseCookies } from "../request.ts";
 
 /** An index normally lags by less than a second. The rest is for a slow phone's redirect. */
@@ -66,8 +67,8 @@ function decode(value: string | undefined): Entries {
   try {
     const json = inflateRawSync(Buffer.from(value, "base64url"), { maxOutputLength: maxJsonBytes });
     return Entries.parse(JSON.parse(json.toString()));
-  } catch {
-    // The cookie comes from the client, so a malformed one is bad input and not a failure.
+  } catch (error) {
+    reportHandledError(error, "Decode the cookie of written rows");
     return [];
   }
 }

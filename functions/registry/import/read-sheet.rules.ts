@@ -99,6 +99,7 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
       representative: dropNone(read("representative")),
       phone: dropNone(read("phone")).replaceAll(numberResidue, ""),
       at,
+      // The cell address of a missing column is only the row number.
       lacksIdColumn: /^\d/u.test(at("id")),
     };
   });

@@ -12,14 +12,14 @@ import { rowTitle } from "../../work/row-text.rules.ts";
 import { groupTasks, listRequests } from "../../work/task.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 
-export type ResendDeps = WorkDeps & Pick<Deps, "hasher" | "links" | "mailer" | "publicUrl">;
+export type ReissueDeps = WorkDeps & Pick<Deps, "hasher" | "links" | "mailer" | "publicUrl">;
 
 /**
  * Emails a person new links for the open tasks whose links went to their former address. A member's
  * own ballot is left to `inviteAtNewAddress`. `occasion` is the idempotency key.
  */
 export async function resendMovedLinks(
-  deps: ResendDeps,
+  deps: ReissueDeps,
   person: Person,
   formerEmail: string,
   occasion: string,
@@ -33,7 +33,7 @@ export async function resendMovedLinks(
     ({ personId, purpose, deputyFor }) =>
       personId === person.id && (purpose !== "ballot" || deputyFor !== undefined),
   );
-  await resendLinks(deps, person, moved, occasion);
+  await reissueLinks(deps, person, moved, occasion);
 }
 
 /** Reviews, ballots, ties and pledges have their own ways to a seat's holder. */
@@ -41,7 +41,7 @@ const requestPurposes: readonly Link["purpose"][] = ["facts", "question", "score
 
 /** Emails a person whose seat moves to a successor new links for that seat's open requests. Idempotent. */
 export async function resendLinksOfSeat(
-  deps: ResendDeps,
+  deps: ReissueDeps,
   person: Person,
   seat: PersonRole,
   organisationId: string,
@@ -50,7 +50,7 @@ export async function resendLinksOfSeat(
   const open = selectCurrentLinks(sent, [seat]).filter(({ purpose }) =>
     requestPurposes.includes(purpose),
   );
-  await resendLinks(deps, person, open, organisationId, { organisationId });
+  await reissueLinks(deps, person, open, organisationId, { organisationId });
 }
 
 const askedRoles: readonly RoleName[] = ["officer", "reviewer", "cluster-voter"];
@@ -60,7 +60,7 @@ const askedRoles: readonly RoleName[] = ["officer", "reviewer", "cluster-voter"]
  * former. Idempotent.
  */
 export async function forwardOpenRequests(
-  deps: ResendDeps,
+  deps: ReissueDeps,
   { role, organisationId }: Seat,
   newHolder: Person,
 ): Promise<void> {
@@ -88,12 +88,12 @@ export async function forwardOpenRequests(
     (await mayAnswer(deps, link, newHolder)) ? [link] : [],
   );
   const { id: personId, email } = newHolder;
-  await resendLinks(deps, newHolder, answerable.flat(), personId, { personId, email });
+  await reissueLinks(deps, newHolder, answerable.flat(), personId, { personId, email });
 }
 
 /** Applies the conflicts of interest by which the first recipients were chosen. */
 async function mayAnswer(
-  deps: ResendDeps,
+  deps: ReissueDeps,
   { purpose, subjectId }: Link,
   person: Person,
 ): Promise<boolean> {
@@ -107,8 +107,8 @@ async function mayAnswer(
   return writer !== undefined && areIndependent(writer, person, deps.clock.now());
 }
 
-async function resendLinks(
-  deps: ResendDeps,
+async function reissueLinks(
+  deps: ReissueDeps,
   person: Person,
   links: readonly Link[],
   occasion: string,

@@ -16,7 +16,7 @@ export type ProposalParties = Pick<SeatProposal, "seat" | "by"> &
 /** The role holders from whom second approvers are chosen. */
 type ApproverPool = {
   readonly holders: readonly Holder[];
-  readonly administrators: readonly Holder[];
+  readonly overseers: readonly Holder[];
   /** Fallback when no one else is eligible: the chairman and the council chair. */
   readonly heads: readonly Holder[];
   /** The proposer's record, and those of all who decide or vote: one person may have several. */
@@ -31,7 +31,7 @@ type ApproverPool = {
  */
 export const selectSecondApprovers = (
   parties: ProposalParties,
-  { holders, administrators, heads, accounts }: ApproverPool,
+  { holders, overseers, heads, accounts }: ApproverPool,
   at: Instant,
 ): Holder[] => {
   const accountsOf = (one: Pick<Person, "email" | "name">) =>
@@ -46,9 +46,7 @@ export const selectSecondApprovers = (
   );
   const withoutRecipient = (approvers: readonly Holder[]) =>
     uniqueByPerson(approvers.filter((other) => !isRecipient(other, parties)));
-  const others = [...holders, ...administrators].filter(
-    (candidate) => !isLinkedToProposer(candidate),
-  );
+  const others = [...holders, ...overseers].filter((candidate) => !isLinkedToProposer(candidate));
   const approvers = withoutRecipient([...leaving, ...others]);
   // In a correction, the stored address may be the mistake, so its owner might never answer and
   // cannot be the only approver.

@@ -32,11 +32,11 @@ export async function findSecondApprovers(
     ? holdersOfRoles("administrator")
     : holdersOfRoles("administrator", "desk");
   const pool = isGuardedSeat(parties.seat)
-    ? { holders, administrators: overseers, heads: holdersOfRoles("chairman", "council-chair") }
+    ? { holders, overseers, heads: holdersOfRoles("chairman", "council-chair") }
     : {
         // A reviewer appoints a unit's other officers alone, so they are no second person.
         holders: holders.filter(({ person }) => person.id === parties.from),
-        administrators: [...(await loadReviewers({ registry }, parties.seat, today)), ...overseers],
+        overseers: [...(await loadReviewers({ registry }, parties.seat, today)), ...overseers],
         heads: [],
       };
   return selectSecondApprovers(parties, { ...pool, accounts }, parties.at ?? clock.now());

@@ -33,12 +33,11 @@ const maxSearchChars = 200;
 /** Each list of dossiers costs a query. Further matches are shown without theirs. */
 const maxLists = 3;
 
-/** Which queues of a seat hold its work: that of reviews (`false`), and that of votes (`true`). */
-const queuesOfRole: Partial<Record<RoleName, readonly boolean[]>> = {
-  reviewer: [false, true],
-  desk: [false, true],
-  "cluster-voter": [true],
-  chairman: [false],
+const queuesOfRole: Partial<Record<RoleName, readonly ("reviews" | "votes")[]>> = {
+  reviewer: ["reviews", "votes"],
+  desk: ["reviews", "votes"],
+  "cluster-voter": ["votes"],
+  chairman: ["reviews"],
 };
 
 /** Finds dossiers by their reference, or by the name of a unit, a person or an open dossier's nominee. */
@@ -78,13 +77,15 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
     nominations.searchOpenByNominee(text, isDesk ? undefined : reviewed),
   ]);
   const queues = holders
-    .flatMap(({ role: seat }) => (queuesOfRole[seat.role] ?? []).map((votes) => ({ seat, votes })))
+    .flatMap(({ role: seat }) => (queuesOfRole[seat.role] ?? []).map((queue) => ({ seat, queue })))
     .slice(0, maxLists);
   const listedUnits = units.slice(0, Math.max(1, maxLists - queues.length));
   const [owned, held, officers] = await Promise.all([
     Promise.all(listedUnits.map(({ id }) => nominations.listLatestByOwner(id, maxLocatedPerList))),
     Promise.all(
-      queues.map(({ seat, votes }) => taskSources.listQueue(seat, votes, maxLocatedPerList)),
+      queues.map(({ seat, queue }) =>
+        taskSources.listQueue(seat, queue === "votes", maxLocatedPerList),
+      ),
     ),
     Promise.all(units.map((unit) => loadOfficers(deps, unit))),
   ]);

@@ -10,7 +10,7 @@ import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { loadOverseerSeat } from "../session/find-session.ts";
+import { loadSessionCluster, loadOverseerSeat } from "../session/find-session.ts";
 import { toMailId } from "../session/session.mails.ts";
 import { buildTieBreakRequestMail } from "./chair.mails.ts";
 import { tieBreakDue } from "./chair.rules.ts";
@@ -72,9 +72,7 @@ const loadTieBreakerSeats = async (
     role,
     organisationId: nationalAllianceId,
   }));
-  if (session.clusterId === undefined) return nationalSeats;
-  const season = await registry.findSeason(session.seasonId);
-  const cluster = season && (await registry.findCluster(session.clusterId, season.year));
+  const cluster = await loadSessionCluster({ registry }, session);
   const clusterSeats = [cluster?.leader, cluster?.deputy].flatMap((organisationId) =>
     organisationId === undefined ? [] : [{ role: "cluster-voter", organisationId } as const],
   );
@@ -101,7 +99,7 @@ const mayBreakTie = async (
 };
 
 /**
- * A link dies with its seat, so after a hand-over or a merger the tie is put to whoever decides now.
+ * A link stops working when its seat ends, so after a hand-over or a merger the present holder is asked.
  * Another person gets a deadline of their own. Idempotent. Returns the session as saved.
  */
 export async function followTieBreakerSeat(

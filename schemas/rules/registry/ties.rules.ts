@@ -58,7 +58,7 @@ type Correction = {
 };
 
 /**
- * Whoever changes an address may read the new mailbox. A person who approved the change under an
+ * The author of an address change may read the new mailbox. A person who approved the change under an
  * unchanged name has vouched for it.
  */
 export function tiesOfCorrection({ personId, was, now, by, approvedBy, day }: Correction): Tie[] {

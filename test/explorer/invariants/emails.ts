@@ -78,7 +78,7 @@ async function checkLinks(world: World, { to, subject, links }: Email, kind: str
   }
 }
 
-/** Whoever is reminded of work finds some on their home page. */
+/** A person who is reminded of work has a task on their home page. */
 async function checkReminder(world: World, { to, subject, text }: Email, kind: string) {
   const isReminder = /^(draft-|ballot-)?reminder$/.test(kind) || /có [1-9]\d* việc/.test(text);
   const person = isReminder ? findByAddress(world, to) : undefined;

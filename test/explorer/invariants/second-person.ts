@@ -68,7 +68,7 @@ export function watchConfirmations(world: World) {
   };
 }
 
-/** Whoever can change a voter's address alone can cast their ballot. */
+/** A person who can change a voter's address alone can cast that voter's ballot. */
 function checkVoterChange(world: World, personId: string) {
   const holds = (organisationId: string) =>
     currentRoles(world).some(

@@ -60,8 +60,8 @@ const taskKinds: Partial<Record<Waiting["kind"], string>> = {
   "earlier award": "earlierAward",
 };
 
-/** A change of a seat is mostly approved, and whoever then has the seat goes on with the work. */
-function mostlyApproved({ chooser, waiting, seat }: Aim, move: Move, prefix = ""): Move[] {
+/** A change of a seat is usually approved, and its holder then continues the work. */
+function withLikelyApproval({ chooser, waiting, seat }: Aim, move: Move, prefix = ""): Move[] {
   if (!chooser.chance("approved", 0.85)) return [move];
   const kind = taskKinds[waiting.kind];
   const who = `${prefix}${seat?.role}@${seat?.organisationId}`;
@@ -130,7 +130,7 @@ export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false 
     5,
     (aim) =>
       aim.seat &&
-      mostlyApproved(
+      withLikelyApproval(
         aim,
         send(keeperOf(aim), `/registry/people/${aim.seat.personId}`, {
           email: [inventAddress(aim.chooser)],
@@ -141,7 +141,7 @@ export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false 
     3,
     (aim) =>
       aim.seat &&
-      mostlyApproved(
+      withLikelyApproval(
         aim,
         send(administrator, `/registry/roles/${aim.seat.organisationId}/${aim.seat.role}`, {
           from: [aim.seat.personId],
@@ -152,7 +152,7 @@ export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false 
     2,
     (aim) =>
       aim.seat &&
-      mostlyApproved(
+      withLikelyApproval(
         aim,
         send(keeperOf(aim), `/registry/roles/${aim.seat.organisationId}/${aim.seat.role}/end`, {
           from: [aim.seat.personId],
@@ -184,7 +184,11 @@ export const disturbances: Record<string, [number, (aim: Aim) => Move[] | false 
     5,
     (aim) =>
       aim.seat &&
-      mostlyApproved(aim, send(aim.seat.personId, "/stand-in", { from: aim.day(0) }), "stand-in "),
+      withLikelyApproval(
+        aim,
+        send(aim.seat.personId, "/stand-in", { from: aim.day(0) }),
+        "stand-in ",
+      ),
   ],
   "move a unit to another bloc": [
     3,

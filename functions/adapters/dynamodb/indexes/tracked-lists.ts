@@ -50,7 +50,7 @@ export function listIndexPlaces(write: TableWrite): (IndexList & { readonly sort
 /** Builds the member rows for what the writes put into tracked lists. */
 export const buildMemberWrites = (writes: readonly TableWrite[]): TableWrite[] =>
   writes.flatMap((write) => {
-    const row = "put" in write ? !write.isListed && write.put : "set" in write && write.at;
+    const row = "put" in write ? !write.skipsMemberRows && write.put : "set" in write && write.at;
     if (!row) return [];
     const member = { PK: row.PK, SK: row.SK };
     return listIndexPlaces(write)

@@ -118,7 +118,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
           ...saved,
         },
         when: before ? { version: before.version } : "absent",
-        isListed: before?.ownerId === saved.ownerId,
+        skipsMemberRows: before?.ownerId === saved.ownerId,
       },
       ...(exclusive ? [buildCertificateClaim(saved, exclusive)] : []),
       ...referenceWrites,

@@ -53,7 +53,9 @@ export async function blankCopies(
   ].filter((row) => !isObjectionRow(row));
   const writes = [
     ...new Map(rows.map((row) => [row.PK, buildBlankWrite(row)])).values(),
-    ...proposals.flatMap((proposal) => (person ? buildProposalWrites(proposal, person.id) : [])),
+    ...proposals.flatMap((proposal) =>
+      person ? buildBlankProposalWrites(proposal, person.id) : [],
+    ),
   ];
   await mapInBatches(writes, (write) => table.write([write]));
 }
@@ -65,12 +67,12 @@ function buildBlankWrite(row: CopyRow): TableWrite {
     const ended = state === "pending" ? "dropped" : state;
     return { put: buildMailItem({ ...record, name: eraseIfAddress(name), state: ended }) };
   }
-  const { queuePK: _a, queueSK: _b, holderPK: _c, holderSK: _d, ...fields } = row;
+  const { queuePK, queueSK, holderPK, holderSK, ...fields } = row;
   const email = toErasedAddress(row.personId ?? "unknown");
   return { put: { ...fields, email, ...(row.SK === "LINK" && { void: "address-changed" }) } };
 }
 
-function buildProposalWrites(
+function buildBlankProposalWrites(
   { id, to, by, corrects }: SeatProposal,
   personId: string,
 ): TableWrite[] {

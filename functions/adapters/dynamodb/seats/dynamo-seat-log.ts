@@ -166,7 +166,7 @@ export const findSeatsWithNewEmail = async (
   });
 };
 
-/** So many ids of up to 80 characters fit in an item of 400 KB beside the seats. */
+/** So many ids of up to 80 characters fit in an item of 400 KB. Voters are not shown further changes. */
 const maxReaddressed = 3_000;
 
 /**

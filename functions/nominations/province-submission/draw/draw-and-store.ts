@@ -84,7 +84,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     loadBlocRankings(
       deps,
       season,
-      listed.flatMap(({ id, blocResult }) => (blocResult && id) ?? []),
+      listed.flatMap(({ id, blocResult }) => (blocResult && id !== undefined ? [id] : [])),
     ),
   ]);
   const facts = {

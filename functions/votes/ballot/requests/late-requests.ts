@@ -13,10 +13,8 @@ export async function loadLateRequests(
   session: Session,
   nominationIds: readonly Id[],
 ): Promise<LateRequests[]> {
-  const [closedAt = ""] = [
-    session.closesAt,
-    ...session.results.slice(-1).map(({ countedAt }) => countedAt),
-  ].toSorted();
+  const countedAt = session.results.at(-1)?.countedAt ?? session.closesAt;
+  const closedAt = countedAt < session.closesAt ? countedAt : session.closesAt;
   const late = (await nominations.listRequestCounts(session.id)).filter(
     ({ nominationId, open, lastAnsweredAt = "" }) =>
       nominationIds.includes(nominationId) && (open > 0 || lastAnsweredAt > closedAt),

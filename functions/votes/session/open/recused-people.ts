@@ -7,7 +7,7 @@ import type { Deps } from "../../../ports/deps.ts";
 
 /**
  * Loads the people whom the council recuses by name, by nomination id: the nominee and the authors
- * of the national Alliance's own dossiers, and whoever wrote a dossier for a cooperative. All other
+ * of the national Alliance's own dossiers, and a person who wrote a dossier for a cooperative. All other
  * nominees and authors are recused by their unit or province.
  */
 export async function loadRecusedPeople(

@@ -57,6 +57,7 @@ export const makeBackup = async (
     try {
       copyFileSync(join(dataDir, path), join(destination, path));
     } catch (error) {
+      // The upload lifecycle may delete an object during the copy.
       const hasExpired = path.startsWith("s3/objects/") && errorCodeOf(error) === "ENOENT";
       if (!hasExpired) throw error;
     }

@@ -62,7 +62,7 @@ describe("a lagging query", () => {
 
 describe("a tracked list", () => {
   it("has everyone's latest rows, and those of an earlier release", async () => {
-    await table.write([{ ...put("a"), isListed: true }, put("b")]);
+    await table.write([{ ...put("a"), skipsMemberRows: true }, put("b")]);
     await stores.holdIndexes();
     await table.write([put("c"), put("b", "OWNER#b")]);
     expect(await table.queryTracked(Named, list)).toEqual(["a", "c"]);

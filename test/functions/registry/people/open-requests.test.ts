@@ -76,7 +76,7 @@ it.each([
   expect(await readRequests(purpose)).toEqual({ isTask: true, links: ["live"] });
 });
 
-it("gives an open question to whoever is appointed to the vacant seat", async () => {
+it("gives an open question to the person who is appointed to the vacant seat", async () => {
   await start();
   await endRole(deps, post(1, { until: "09/10/2022" }));
   await appointPerson(deps, post(1, newcomer));
