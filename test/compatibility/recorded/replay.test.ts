@@ -4,7 +4,7 @@ import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";
 import { demoYearStartMs } from "../../../infra/scenarios/demo/play-year.ts";
-import { demoStartMs } from "../../../infra/scenarios/demo/start-demo.ts";
+import { demoStartMs, loadDemoProvince } from "../../../infra/scenarios/demo/start-demo.ts";
 import type { RawResponse } from "../../journeys/http-helpers.ts";
 import { startSeasonHost } from "../../journeys/season-host.ts";
 import { createReplayer, type Replayer } from "./replayer.ts";
@@ -18,6 +18,9 @@ import { readRecording, type RequestStep } from "./steps.ts";
 const ambiguousAnswers: Readonly<Record<string, readonly string[]>> = {
   "24cf0d7": ["review5", "review12", "review13", "review14"].map((link) => `/review/{${link}}`),
 };
+
+/** When a release's demo loaded its province. That is no request, so the recording lacks it. */
+const provinceStarts: Readonly<Record<string, string>> = { e19b15c0: "2022-11-10T03:00:00.000Z" };
 
 /** Follows a redirect where the release showed the page at once, as its client would. */
 async function send(step: RequestStep, replayer: Replayer): Promise<RawResponse> {
@@ -60,6 +63,7 @@ it.each(releases)(
     });
     const replayer = createReplayer(host);
     for (const step of steps) {
+      if ("clock" in step && step.clock === provinceStarts[release]) await loadDemoProvince(host);
       if ("clock" in step) await replayer.moveClock(step.clock);
       else if ("link" in step) await replayer.readLink(step);
       else if (step.method === "POST" && ambiguousAnswers[release]?.includes(step.path))

@@ -29,7 +29,7 @@ export function createReplayer(host: SeasonHost) {
     path.split(/\{(\w+)\}/u).reduce((start, part, index) => {
       if (index % 2 === 0) return start + part;
       const before = start.split("/").slice(-2).join("/");
-      const pattern = new RegExp(`(?<=${before})(?:[0-9a-f]{64}|[ft]-\\w{16})`, "u");
+      const pattern = new RegExp(`(?<=${before})(?:[0-9a-f]{64}|[flt]-\\w{16})`, "u");
       const source = values.has(part)
         ? undefined
         : answers.findLast(({ text }) => pattern.test(text));

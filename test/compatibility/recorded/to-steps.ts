@@ -16,10 +16,12 @@ export type Exchange = {
 };
 
 /** The fields that a client copies from the served form. All others are replayed as recorded. */
-const servedField = /^(?:nonce|seen|shown|listed|bucket|key|Policy|X-Amz-.*)$/u;
+const servedField = /^(?:approve|nonce|seen|shown|listed|bucket|key|Policy|X-Amz-.*)$/u;
 const emailedLink = /^\/(\w+)\/([\w-]{43})(?![\w-])/u;
 /** Hashes and random ids. The other ids are chosen by the demo or derived from its data. */
-const unstableValue = /[0-9a-f]{64}|\b[ft]-[0-9a-z]{16}\b/gu;
+const unstableValue = /[0-9a-f]{64}|\b[flt]-[0-9a-z]{16}\b/gu;
+/** Each load of a people list's page continues the work that its form began, so all are kept. */
+const listPage = /^\/nominations\/lists\/l-\w+(?:\?|$)/u;
 
 /** Drops the origin, and what S3 appends when it redirects an upload. */
 const pathOf = ({ url }: Exchange) => url.replaceAll(/^\w+:\/\/[^/]+|&bucket=.*/gu, "");
@@ -71,7 +73,7 @@ export function toSteps(all: readonly Exchange[], nominees: readonly string[]): 
 
     const route = `${status} ${sent.replaceAll(/=[^&]*|[\w-]{43,}|\b\w-\w{16}\b/gu, "")}`;
     if (method === "GET" && routes.has(route) && !sources.has(exchange)) continue;
-    if (method === "GET") routes.add(route);
+    if (method === "GET" && !listPage.test(sent)) routes.add(route);
     const path = sent
       .replace(emailedLink, nameLink)
       .replaceAll(unstableValue, (value) => nameOf(value, "id"));
@@ -88,6 +90,12 @@ export function toSteps(all: readonly Exchange[], nominees: readonly string[]): 
   return steps;
 }
 
+const sessionOf = ({ headers }: Exchange) => /session=[^;]+/u.exec(headers["cookie"] ?? "")?.[0];
+
+/** A form's CSRF token is valid only in the web session that it was served to. */
+const isSamePage = (one: Exchange, other: Exchange) =>
+  new URL(one.url).pathname === new URL(other.url).pathname && sessionOf(one) === sessionOf(other);
+
 /** Returns the responses from which a later request took a form, a hash or an id. */
 function findSources(exchanges: readonly Exchange[]): Set<Exchange | undefined> {
   const used = new Set<string>();
@@ -98,9 +106,7 @@ function findSources(exchanges: readonly Exchange[]): Set<Exchange | undefined> 
     const key = exchange.fields?.find(([name]) => name === "key")?.[1];
     const earlier = exchanges.slice(0, index);
     const form = earlier.findLast((one) =>
-      key === undefined
-        ? new URL(one.url).pathname === new URL(exchange.url).pathname
-        : one.answer.includes(`value="${key}"`),
+      key === undefined ? isSamePage(one, exchange) : one.answer.includes(`value="${key}"`),
     );
     return [
       exchange.method === "POST" ? form : undefined,
@@ -123,7 +129,10 @@ function toForm(exchange: Exchange): Pick<RequestStep, "fields" | "file"> {
     const values = pairs.map(([, value]) => value);
     return [name, toValue(name, values)] as const;
   });
+  // Two dossiers may upload at once, so the slot names its nomination too.
   const slot =
-    pathOf(exchange) === uploadPath ? sent["key"]?.[0]?.[1].split("/").at(-2) : undefined;
+    pathOf(exchange) === uploadPath
+      ? /(?:\bn-\w{16}\/)?[^/]+(?=\/[^/]+$)/u.exec(sent["key"]?.[0]?.[1] ?? "")?.[0]
+      : undefined;
   return { fields: Object.fromEntries(fields), file: exchange.file && { ...exchange.file, slot } };
 }
