@@ -4,9 +4,10 @@ import { createCachedReader } from "../../platform/request-cache.ts";
 import { callAws } from "../aws-errors.ts";
 import { truncateKey } from "./key-limits.ts";
 import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
+import { buildFilter, type QueryFilter } from "./query-filter.ts";
 import type { TableClient } from "./table-client.ts";
 
-type PartitionQuery = {
+type PartitionQuery = Omit<QueryFilter, "inForceOn"> & {
   readonly partition: string;
   readonly prefix?: string;
   /** Turns `prefix` into a range that ends with the last key that has this prefix. */
@@ -14,20 +15,12 @@ type PartitionQuery = {
   readonly newestFirst?: boolean;
   readonly limit?: number;
   readonly cursor?: string | undefined;
-  /** Filter: the item must have this attribute. */
-  readonly hasAttribute?: string | undefined;
   /** The attributes to return. Index keys make up half of a stored row. */
   readonly projection?: readonly string[];
 };
 
 /** A strongly consistent query on one partition of the table. */
-export type TableQuery = PartitionQuery & {
-  readonly index?: undefined;
-  /** Filter: the attribute must contain one of the texts, of which there must be one or more. */
-  readonly contains?: { readonly attribute: string; readonly anyOf: readonly string[] } | undefined;
-  /** Filter: the item must be in force on this day. */
-  readonly inForceOn?: string | undefined;
-};
+export type TableQuery = PartitionQuery & QueryFilter & { readonly index?: undefined };
 
 /** A query on one partition of a secondary index, which is eventually consistent. */
 export type IndexQuery = PartitionQuery & {
@@ -64,10 +57,8 @@ export function resolveBounds(query: IndexQuery | TableQuery) {
 export function createQueryRunner(client: TableClient, TableName: string) {
   const cached = createCachedReader<QueryCommandOutput>(({ Items }) => Items?.length ?? 1);
   return async (query: IndexQuery | TableQuery, Select?: "COUNT") => {
-    const { index, prefix, newestFirst, limit, projection, hasAttribute } = query;
-    const { contains, inForceOn }: Partial<TableQuery> = query.index ? {} : query;
-    const texts = (contains?.anyOf ?? []).map((text, position) => [`:n${position}`, text] as const);
-    const containsAny = texts.map(([name]) => `contains(#n, ${name})`).join(" OR ");
+    const { index, prefix, newestFirst, limit, projection } = query;
+    const filter = buildFilter(query);
     const { partitionKey, sortKey, partition, range, start } = resolveBounds(query);
     // DynamoDB rejects an empty key, and a range that starts after its end. Neither holds anything.
     if (partition === "" || (range && !isInRange(range.from, range)))
@@ -84,9 +75,7 @@ export function createQueryRunner(client: TableClient, TableName: string) {
       ExpressionAttributeNames: {
         "#p": partitionKey,
         ...(prefix !== undefined && { "#s": sortKey }),
-        ...(contains && { "#n": contains.attribute }),
-        ...(hasAttribute !== undefined && { "#h": hasAttribute }),
-        ...(inForceOn !== undefined && { "#f": "from", "#u": "until" }),
+        ...filter.names,
         ...Object.fromEntries(
           (projection ?? []).map((attribute, position) => [`#o${position}`, attribute]),
         ),
@@ -94,18 +83,10 @@ export function createQueryRunner(client: TableClient, TableName: string) {
       ExpressionAttributeValues: {
         ":p": partition,
         ...(range && { ":t": range.to, ...(range.from !== "" && { ":s": range.from }) }),
-        ...Object.fromEntries(texts),
-        ...(inForceOn !== undefined && { ":d": inForceOn }),
+        ...filter.values,
       },
       ProjectionExpression: projection?.map((_, position) => `#o${position}`).join(", "),
-      FilterExpression:
-        [
-          ...(contains ? [`(${containsAny})`] : []),
-          ...(hasAttribute === undefined ? [] : ["attribute_exists(#h)"]),
-          ...(inForceOn === undefined
-            ? []
-            : ["#f <= :d AND (attribute_not_exists(#u) OR #u >= :d)"]),
-        ].join(" AND ") || undefined,
+      FilterExpression: filter.expression,
       ScanIndexForward: newestFirst !== true,
       Limit: limit,
       ExclusiveStartKey: start,

@@ -1,5 +1,7 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
+import type { OpenNominationFilter } from "../../ports/nominations/nominations.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
 import type { DeskRow } from "./desk.rules.ts";
@@ -51,6 +53,24 @@ export async function loadOpenNominations(
   const named = seatKeysByHolderName(filter, holders);
   return nominations.listOpen(cursor, {
     ...criteria,
+    ...(criteria.nomineeName === "" && (await loadScope(registry, filter))),
     matches: (nomination) => matchesDeskFilter(nomination, filter, now, named),
   });
+}
+
+/**
+ * Not for a search by name, which spends the page's requests on the name index. Provinces are
+ * excluded, not listed, because a national unit may be in one that has no alliance.
+ */
+async function loadScope(
+  registry: Deps["registry"],
+  { season, stage, province }: DeskFilter,
+): Promise<OpenNominationFilter> {
+  const alliances = province.trim() === "" ? [] : await registry.listAlliances();
+  const provinces = new Set(alliances.map((alliance) => alliance.province));
+  return {
+    seasonId: season || undefined,
+    stage: stage || undefined,
+    exceptProvinces: [...provinces].filter((name) => !matchesSearch(name, province)),
+  };
 }

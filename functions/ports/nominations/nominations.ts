@@ -73,6 +73,10 @@ export type OpenNominationFilter = {
    */
   readonly nomineeName?: string;
   readonly matches?: (nomination: ListedNomination) => boolean;
+  /** These three let DynamoDB drop most of what `matches` would, so that a page reaches further. */
+  readonly seasonId?: string | undefined;
+  readonly stage?: StageName | "returned" | undefined;
+  readonly exceptProvinces?: readonly string[];
   /** Returns only frozen nominations. DynamoDB applies this filter, since very few match. */
   readonly frozen?: boolean;
   readonly dueBefore?: Instant | undefined;

@@ -2,6 +2,7 @@ import { isViewOnly, listOwnWrites } from "../../../platform/own-writes.ts";
 import type { ReadItem } from "../batch-reader.ts";
 import type { ItemKey } from "../keys.ts";
 import { isInRange } from "../list-cursor.ts";
+import { passesFilter } from "../query-filter.ts";
 import {
   type IndexQuery,
   readAllPages,
@@ -77,7 +78,7 @@ function selectListed(query: IndexQuery, rows: readonly Row[], lastKey?: Row): R
     (row) =>
       row[partitionKey] === partition &&
       (!range || isInRange(String(row[sortKey]), range)) &&
-      (query.hasAttribute === undefined || query.hasAttribute in row) &&
+      passesFilter(row, query) &&
       // Rows may share a sort key, in an order that only the index knows.
       (!start || (!isAfter(start, row) && toId(row) !== toId(start))) &&
       (!lastKey || !isAfter(row, lastKey)),

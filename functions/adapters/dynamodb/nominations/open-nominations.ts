@@ -14,6 +14,7 @@ import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import { getCursorAttribute, encodeCursor } from "../list-cursor.ts";
 import { matchesNameSuffix, buildNameQuery } from "./name-index.ts";
+import { maxExcludedTexts, type TextFilter } from "../query-filter.ts";
 import type { IndexQuery } from "../table-query.ts";
 import type { WorkTable } from "../work-table.ts";
 import { createNomineeSearch } from "../search/nominee-search.ts";
@@ -21,12 +22,14 @@ import { createNomineeSearch } from "../search/nominee-search.ts";
 const pageSize = 50;
 const sweepBatchSize = 200;
 /**
- * Rows scanned per shard for one filtered page. With long dossiers, no more fit in DynamoDB's 1 MB
+ * Rows scanned by one query of a filtered page. With long dossiers, no more fit in DynamoDB's 1 MB
  * response.
  */
 const scanLimit = 130;
 /** A search by name also loads its matches from the name index, so it scans less. */
 const nameScanLimit = 70;
+/** Three queries of each shard cover about 1,100 open nominations, within a page's 20 requests. */
+const maxQueriesPerShard = 3;
 
 /** The desk lists only national nominations. The sweep also keeps the provinces' own moving. */
 const sweptPartitions = [
@@ -57,6 +60,7 @@ export const createOpenNominationMethods = (
       schema: ListedNomination,
       projection: listedNominationAttributes(),
       hasAttribute: frozen === true ? "frozen" : undefined,
+      where: buildTextFilters(filter),
     };
     if (nomineeName === "") return listOpenAfter(table, part, cursor, limit, filter);
     const listOtherMatches = (position: string) =>
@@ -120,6 +124,36 @@ const findIdsByName = async (
   return { ids: items.map(({ id }) => id), ...rest };
 };
 
+function buildTextFilters({
+  seasonId,
+  stage,
+  exceptProvinces = [],
+}: OpenNominationFilter): TextFilter[] {
+  const filters: TextFilter[] = [];
+  if (seasonId !== undefined) filters.push({ attribute: "seasonId", anyOf: [seasonId] });
+  if (stage === "returned") filters.push({ attribute: "state", anyOf: [stage] });
+  else if (stage) filters.push({ attribute: "queuePK", anyOf: [`#${stage}`] });
+  if (exceptProvinces.length > 0)
+    filters.push({ attribute: "province", noneOf: exceptProvinces.slice(0, maxExcludedTexts) });
+  return filters;
+}
+
+/** Reads on while a filter has let fewer than `wanted` rows through. */
+async function readShard<Schema extends z.ZodType>(
+  table: WorkTable,
+  schema: Schema,
+  wanted: number,
+  query: IndexQuery,
+): Promise<Page<z.output<Schema>>> {
+  let page = await table.queryLagging(schema, query);
+  for (let sent = 1; sent < maxQueriesPerShard; sent += 1) {
+    if (page.next === undefined || page.items.length >= wanted) break;
+    const rest = await table.queryLagging(schema, { ...query, cursor: page.next });
+    page = { ...rest, items: [...page.items, ...rest.items] };
+  }
+  return page;
+}
+
 /** Lists the open nominations after a position in due date order, merging the shards. */
 const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
   table: WorkTable,
@@ -127,7 +161,7 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
     schema,
     partitions = indexPartitions.dueOfNominations(),
     ...queryOptions
-  }: Pick<IndexQuery, "hasAttribute" | "isRechecked" | "limit" | "projection"> & {
+  }: Pick<IndexQuery, "hasAttribute" | "isRechecked" | "limit" | "projection" | "where"> & {
     readonly schema: Schema;
     readonly partitions?: readonly string[];
   },
@@ -138,7 +172,7 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
   const id = Id.safeParse(position.split("#")[1]);
   const shardPages = await Promise.all(
     partitions.map((partition) =>
-      table.queryLagging(schema, {
+      readShard(table, schema, Math.ceil(limit / 2), {
         index: "byDue",
         partition,
         limit: matches ? Math.max(scanLimit, limit) : Math.ceil(limit / 2),

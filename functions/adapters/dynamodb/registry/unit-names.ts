@@ -33,8 +33,8 @@ export const createUnitNameMethods = (
     (await table.count({ partition: keys.unitName(province, "").PK, inForceOn: day })).matched,
   searchUnits: async (province, day, name) => {
     const { PK: partition } = keys.unitName(province, "");
-    const contains = { attribute: "name", anyOf: [normaliseUnitName(name)] };
-    const query = { partition, contains, inForceOn: day };
+    const where = [{ attribute: "name", anyOf: [normaliseUnitName(name)] }];
+    const query = { partition, where, inForceOn: day };
     const { matched, scanned } = await table.count(query);
     if (matched === 0) return searchByWords(table, query, name);
     // For a common word, scan only far enough to find about `maxNames` matches.
@@ -101,9 +101,9 @@ export async function listProvinceUnits(
 }
 
 /** Returns a filter that every name row with all the words of a search passes. */
-export function buildWordFilter(search: string): TableQuery["contains"] {
+export function buildWordFilter(search: string): TableQuery["where"] {
   const [longest] = toTellingWords(search).toSorted((a, b) => b.length - a.length);
-  return longest === undefined ? undefined : { attribute: "searchKey", anyOf: [longest] };
+  return longest === undefined ? undefined : [{ attribute: "searchKey", anyOf: [longest] }];
 }
 
 /** Finds the names that have all the words of a search, though not as one phrase. */
@@ -112,9 +112,9 @@ async function searchByWords(
   query: { readonly partition: string; readonly inForceOn: string },
   search: string,
 ): ReturnType<Registry["searchUnits"]> {
-  const contains = buildWordFilter(search);
-  if (!contains) return { names: [], total: 0 };
-  const rows = await table.queryAll(UnitName, { ...query, contains });
+  const where = buildWordFilter(search);
+  if (!where) return { names: [], total: 0 };
+  const rows = await table.queryAll(UnitName, { ...query, where });
   const names = rows.filter(({ name }) => matchesSearch(name, search));
   return { names: names.slice(0, maxNames), total: names.length };
 }

@@ -101,7 +101,7 @@ export async function findLookups(
     const { items, next } = await table.query(Lookup, {
       partition: getPartition(prefix),
       prefix,
-      contains: allianceIds && { attribute: "allianceId", anyOf: allianceIds },
+      where: allianceIds && [{ attribute: "allianceId", anyOf: allianceIds }],
       limit: allianceIds ? maxFilteredRowsPerQuery : maxRowsPerQuery,
     });
     const matches = items

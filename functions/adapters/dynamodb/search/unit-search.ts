@@ -81,11 +81,11 @@ async function findInProvinces(
   search: string,
   provinces: readonly string[],
 ): Promise<Candidates> {
-  const contains = buildWordFilter(search);
-  if (!contains) return { ids: [], hasMore: false };
+  const where = buildWordFilter(search);
+  if (!where) return { ids: [], hasMore: false };
   const rows = await Promise.all(
     provinces.map((province) =>
-      table.queryAll(Named, { partition: keys.unitName(province, "").PK, contains, projection }),
+      table.queryAll(Named, { partition: keys.unitName(province, "").PK, where, projection }),
     ),
   );
   const matches = rows.flat().filter((unit) => isCalled(unit, search));

@@ -134,15 +134,15 @@ async function findPeopleByWords(table: WorkTable, search: string): Promise<Foun
 
 /** Reads one page of each province's name rows, which are much smaller than the units. */
 async function findUnitsByWords(table: WorkTable, search: string): Promise<Found<UnitName>> {
-  const contains = buildWordFilter(search);
-  if (!contains) return { items: [], hasMore: false };
+  const where = buildWordFilter(search);
+  if (!where) return { items: [], hasMore: false };
   const alliances = await table.queryAllLagging(Organisation, {
     index: "byQueue",
     partition: indexPartitions.queueOfAlliances(),
   });
   const pages = await mapInBatches(
     [...new Set(alliances.map(({ province }) => keys.unitName(province, "").PK))],
-    (partition) => table.query(UnitName, { partition, contains, limit: maxScannedRows }),
+    (partition) => table.query(UnitName, { partition, where, limit: maxScannedRows }),
   );
   const { items, hasMore } = selectMatches(pages, search);
   return { items: items.filter((unit) => !alliances.some(({ id }) => id === unit.id)), hasMore };
