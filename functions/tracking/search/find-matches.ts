@@ -1,11 +1,12 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { toSearchWords, matchesSearch } from "../../../schemas/values/normalise-text.ts";
+import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { loadManagedProvinces } from "../../registry/organisations/managed-provinces.ts";
+import { isUnitName, type NameSearch } from "./search-text.rules.ts";
 
 type MatchDeps = Pick<Deps, "clock" | "registry">;
 
@@ -20,13 +21,18 @@ type Matches = {
 const maxUnits = 10;
 
 /** Finds units and people by name. A reviewer finds only those of the province. */
-export async function findMatches(deps: MatchDeps, viewer: Viewer, text: string): Promise<Matches> {
+export async function findMatches(
+  deps: MatchDeps,
+  viewer: Viewer,
+  { name: text, province: place }: NameSearch,
+): Promise<Matches> {
   const { registry, clock } = deps;
-  const provinces = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);
-  const isUnitName = toSearchWords(text).includes("htx");
+  const managed = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);
+  const provinces =
+    place === undefined ? managed : [place].filter((one) => managed?.includes(one) ?? true);
   const [named, found] = await Promise.all([
     registry.lookUpUnits(text, provinces),
-    isUnitName
+    isUnitName(text)
       ? { holders: [], hasMore: false }
       : registry.searchHolders(text, toLocalDate(clock.now())),
   ]);

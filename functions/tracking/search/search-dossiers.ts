@@ -1,6 +1,9 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import { parseReference } from "../../../schemas/nominations/reference.ts";
 import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { parseDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { toSearchWords } from "../../../schemas/values/normalise-text.ts";
@@ -15,6 +18,7 @@ import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { findMatches } from "./find-matches.ts";
 import { type SearchResults, SearchPage } from "./search.page.tsx";
+import { mayNameProvince, type NameSearch, parseNameSearch } from "./search-text.rules.ts";
 import { findDecisions } from "./find-decisions.ts";
 
 const dependencies = [
@@ -65,8 +69,10 @@ export async function searchDossiers(
   if (!nomination) {
     const results = await searchNames(deps, viewer, text);
     // A registration number can look like a reference.
-    const isUnknownReference = reference !== undefined && results.units.length === 0;
-    return show(isUnknownReference ? { problem: "reference" } : { results });
+    if (results.units.length > 0) return show({ results });
+    if (text.includes("/") && parseDecisionNumber(text).number !== undefined)
+      return show({ problem: "decision" });
+    return show(reference === undefined ? { results } : { problem: "reference" });
   }
   if (nomination.state !== "draft") return seeOther(routes.nomination(nomination.id));
   // A draft has no holder, so its own page would not say whom to phone.
@@ -81,12 +87,10 @@ export async function searchDossiers(
 async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Promise<SearchResults> {
   const { nominations, taskSources } = deps;
   const isDesk = findDeskSeat(viewer) !== undefined;
-  const reviewed = viewer.seats.flatMap(({ role, organisationId }) =>
-    role === "reviewer" ? [organisationId] : [],
-  );
+  const { search, allianceIds } = await loadSearchScope(deps, viewer, text);
   const [{ units, holders, hasMore }, nominees] = await Promise.all([
-    findMatches(deps, viewer, text),
-    nominations.searchOpenByNominee(text, isDesk ? undefined : reviewed),
+    findMatches(deps, viewer, search),
+    nominations.searchOpenByNominee(search.name, allianceIds),
   ]);
   const allQueues = holders.flatMap(({ role: seat }) =>
     (queuesOfRole[seat.role] ?? []).map((queue) => ({ seat, queue })),
@@ -104,7 +108,9 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
     ),
   ]);
   const listed = [...owned.flatMap(({ items }) => items), ...held.flat()];
-  const others = nominees.items.filter(({ id }) => !listed.some((one) => one.id === id));
+  const others = nominees.items
+    .filter(({ id }) => !listed.some((one) => one.id === id))
+    .filter(({ province }) => search.province === undefined || province === search.province);
   // Together, so that their reads of seats and of people share two batches.
   const [located, officers] = await Promise.all([
     locateDossiers(deps, viewer, [...listed, ...others]),
@@ -134,6 +140,32 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
       nominees.hasMore ||
       queues.length < allQueues.length ||
       held.some(({ length }) => length === maxLocatedPerList),
+  };
+}
+
+/** A named province narrows the search, and never widens a reviewer's. A former one means its successor. */
+async function loadSearchScope(
+  { registry, clock }: SearchDeps,
+  viewer: Viewer,
+  text: string,
+): Promise<{ readonly search: NameSearch; readonly allianceIds: readonly string[] | undefined }> {
+  const reviewed = findDeskSeat(viewer)
+    ? undefined
+    : viewer.seats.flatMap(({ role, organisationId }) =>
+        role === "reviewer" ? [organisationId] : [],
+      );
+  const alliances = mayNameProvince(text) ? await registry.listAlliances() : [];
+  const search = parseNameSearch(
+    text,
+    alliances.map(({ province }) => province),
+  );
+  const named = alliances.find(({ province }) => province === search.province);
+  if (!named) return { search, allianceIds: reviewed };
+  const { id, province } = successorsOn(alliances, toLocalDate(clock.now())).get(named.id) ?? named;
+  return {
+    search: { ...search, province },
+    // The national Alliance's own units are in a province too.
+    allianceIds: reviewed?.filter((one) => one === id) ?? [id, nationalAllianceId],
   };
 }
 

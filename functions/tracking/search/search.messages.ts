@@ -10,6 +10,8 @@ export const searchMessages = defineMessages({
       long: "Nội dung tìm quá dài. Xin chỉ ghi mã hồ sơ hoặc vài chữ cuối của tên.",
       reference:
         "Không có hồ sơ nào mang mã này trong những hồ sơ ông/bà được xem. Xin hỏi lại mã, hoặc tìm theo tên đơn vị.",
+      decision:
+        "Không thấy quyết định nào của Liên minh Hợp tác xã Việt Nam mang số này. Với quyết định của tỉnh hoặc cơ quan khác, xin tìm theo tên đơn vị.",
     },
     none: "Không thấy đơn vị, người hay hồ sơ đang xét nào có tên này. Xin thử vài chữ cuối của tên, ví dụ: Pô Kô.",
     more: "Còn kết quả khác. Xin ghi tên đầy đủ hơn, hoặc tìm theo mã hồ sơ.",
@@ -33,6 +35,8 @@ export const searchMessages = defineMessages({
       long: "The search is too long. Enter only the reference, or the last words of the name.",
       reference:
         "None of the dossiers that you may open has this reference. Ask for it again, or search for the unit’s name.",
+      decision:
+        "No decision of the Vietnam Cooperative Alliance was found with this number. For a decision of a province or another body, search for the unit’s name.",
     },
     none: "No unit, person or open dossier has this name. Try the last words of the name, for example: Pô Kô.",
     more: "There are more results. Enter more of the name, or search for the reference.",

@@ -63,6 +63,11 @@ describe("a search for what a caller says", () => {
     ["Nguyen Van", "Nguyễn Văn Sĩ"],
     ["ông Nguyễn Sỹ", "Nguyễn Văn Sĩ"],
     ["Sỹ", "Nguyễn Văn Sĩ"],
+    ["Nguyễn Văn Sĩ (Giám đốc HTX)", "Hồ sơ đang xét của đối tượng"],
+    ["Nguyen Van Sy (Kế toán, Thủ quỹ), Kon Tum", "Nguyễn Văn Sĩ"],
+    ["HTX đan len, tỉnh Kon Tum", "đan len Hoa Mai"],
+    ["HTX vận tải ở kontum", "vận tải hành khách"],
+    ["HTX đan len, Hoa Mai", "đan len Hoa Mai"],
     ["Poko", "Pô Kô, Kon Tum"],
     ["HTX Cư Mgar", "Cư M’gar"],
     ["HTX vận tải Thành Công", "vận tải hành khách"],
@@ -84,6 +89,27 @@ describe("a search for what a caller says", () => {
     "22\u200b-0001 · Bằng khen",
   ])("reads the reference in “%s”", async (q) => {
     expect((await search(q)).location).toBe(`/nominations/${anId("n", 1)}`);
+  });
+
+  it("leaves out other provinces than the one that is named", async () => {
+    for (const who of ["desk", "lan"])
+      for (const q of ["HTX đan len, Gia Lai", "Nguyen Van Sy, Lâm Đồng"])
+        expect((await search(q, who)).text).toContain("Không thấy đơn vị");
+  });
+
+  it.each(["03/QĐ-LMHTX", "99/2021"])("says that no decision has the number %s", async (q) => {
+    expect((await search(q, "lan")).text).toContain("Không thấy quyết định nào");
+  });
+
+  it("reads a former province as its successor", async () => {
+    await saveUnit("former", "Liên minh HTX tỉnh Sa Thầy", {
+      kind: "provincial-alliance",
+      province: "Sa Thầy",
+      until: "2021-12-31",
+    });
+    const successor = (await deps.registry.findOrganisation("lm-kon-tum"))!;
+    await saveUnit(successor.id, successor.name, { ...successor, predecessors: ["former"] });
+    expect((await search("HTX đan len, Sa Thầy")).text).toContain("đan len Hoa Mai");
   });
 
   it("spends one query on dossiers when too many units match", async () => {

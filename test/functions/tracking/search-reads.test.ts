@@ -25,6 +25,8 @@ it("searches within the read budget, however many nominations are stored", async
     [
       "htx po ko",
       "poko",
+      "poko, kon tum",
+      "nguyen thi so (ke toan), kon tum",
       "6100123456",
       "y hoa",
       "y lan",
