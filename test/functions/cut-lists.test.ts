@@ -93,6 +93,26 @@ it("leads to every unfinished decision, for the chairman and the desk", async ()
   expect(resend.headers?.["location"]).toBe("/sign?said=sent");
 });
 
+it("shows what awaits a decision in an old season, and offers no page of idle seasons", async () => {
+  await deps.nominate();
+  const seasons = await deps.registry.listSeasons();
+  const later = numbers(4).map((number) => ({
+    ...seasons[0],
+    id: `later-${number}`,
+    opens: "2030-01-01",
+    closes: "2030-02-01",
+    year: 2030,
+  }));
+  await deps.registry.saveEdit(
+    { seasons: later },
+    { kind: "corrected", actor: { kind: "system" }, facts: {} },
+  );
+  expect(await deps.registry.listSeasons()).toHaveLength(seasons.length + 4);
+  const { body } = await listDecisions(deps, aSignedInRequest(await viewerOf("desk")));
+  expect(body).toMatch(/href="\/nominations\/n-/u);
+  expect(body).not.toContain("seasons=");
+});
+
 describe("the desk's alerts", () => {
   const readDesk = async (parameter: string, item: RegExp) =>
     readToEnd({

@@ -36,8 +36,9 @@ export async function listDecisions(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, query }: ListRequest,
 ): Promise<Reply> {
-  const [seasons, latest] = await Promise.all([
+  const [seasons, counts, latest] = await Promise.all([
     deps.registry.listSeasons(),
+    deps.nominations.countOpen(),
     query.has("season")
       ? undefined
       : deps.decisions.findLatest(yearOf(toLocalDate(deps.clock.now()))),
@@ -46,7 +47,10 @@ export async function listDecisions(
   const season = chosen ?? seasons.find(({ id }) => id === latest?.seasonId) ?? seasons[0];
   const after = query.get("after") ?? undefined;
   const earlier = query.get("earlier") ?? undefined;
-  const chosenFirst = [...new Set([...(chosen ? [chosen] : []), ...seasons])];
+  const withWork = seasons.filter(({ id }) =>
+    counts.some(({ seasonId, awaited }) => seasonId === id && awaited === "decision"),
+  );
+  const chosenFirst = [...new Set([...(chosen ? [chosen] : []), ...withWork])];
   const listedSeasons = slicePage(chosenFirst, seasonsPerPage, query.get("seasons"));
   const [undecided, waiting, seasonPage] = await Promise.all([
     Promise.all(
