@@ -39,13 +39,14 @@ export const reviewListMessages = defineMessages({
     nextTable: "Xét nơi tiếp theo",
     nobody: "Mọi hồ sơ đều đang để lại. Bỏ dấu “Để lại” ở ít nhất một hồ sơ",
     approved: (count: number) => `Đã ghi ý kiến đồng ý với ${count} hồ sơ`,
+    kept: (count: number) => `${count} hồ sơ để lại vẫn chờ ý kiến của ông/bà.`,
     left: (count: number) => `Còn ${count} hồ sơ chưa ghi`,
     leftNext: "Chưa ghi hết trong một lần. Bấm nút đồng ý lần nữa để ghi tiếp.",
     refused: (count: number) => `${count} hồ sơ chưa đồng ý được`,
     refusedNext:
       "Hồ sơ đã thay đổi, đã có ý kiến khác hoặc cần xét riêng. Hồ sơ nào còn chờ ông/bà thì vẫn có trong danh sách.",
     queue: {
-      title: "Theo nơi trình, hạn gần nhất ở trên",
+      title: "Số hồ sơ theo nơi trình, hạn gần nhất ở trên",
       place: "Nơi trình",
       other: "Hình thức khác",
       all: "Tất cả",
@@ -91,13 +92,14 @@ export const reviewListMessages = defineMessages({
     nextTable: "Go to the next province",
     nobody: "Every dossier is held back. Untick “Hold back” for at least one",
     approved: (count) => `Your approval of ${count} is recorded`,
+    kept: (count) => `Held back, and still waiting for your answer: ${count}.`,
     left: (count) => `${count} not yet recorded`,
     leftNext: "Not all could be recorded at once. Press the button again to continue.",
     refused: (count) => `${count} could not be approved`,
     refusedNext:
       "They have changed, have another answer or need a separate review. Those that still wait for you remain on the list.",
     queue: {
-      title: "By province, earliest due date first",
+      title: "Dossiers by province, earliest due date first",
       place: "From",
       other: "Other awards",
       all: "All",

@@ -104,6 +104,7 @@ function buildNextUrl(
 ): string {
   const from = form.get("next");
   const query = new URLSearchParams({ ...(from !== null && { from }), approved: String(approved) });
+  if (form.has("hold")) query.set("kept", String(new Set(form.getAll("hold")).size));
   const path =
     from !== null || members
       ? pagePathname(pageContext)

@@ -90,13 +90,15 @@ export const EarliestDue = ({
 /** Confirms the answer that led here: `after` names one review, and `approved` counts a table's. */
 export const LastAnswerNotice = ({ query }: { readonly query: URLSearchParams }) => {
   const pageContext = usePageContext();
-  const approved = query.get("approved") ?? "";
-  if (/^\d{1,3}$/u.test(approved))
+  const messages = reviewListMessages[pageContext.language];
+  const [approved, kept] = ["approved", "kept"].map(
+    (name) => /^\d{1,3}$/u.exec(query.get(name) ?? "")?.[0],
+  );
+  if (approved !== undefined)
     return (
-      <Notice
-        kind="done"
-        title={reviewListMessages[pageContext.language].approved(Number(approved))}
-      />
+      <Notice kind="done" title={messages.approved(Number(approved))}>
+        {kept !== undefined && <p>{messages.kept(Number(kept))}</p>}
+      </Notice>
     );
   const after = query.get("after") ?? "";
   return (

@@ -131,7 +131,7 @@ describe("the list of pending reviews", () => {
     expect((await openList()).headings).toEqual([
       "1 việc chờ ông/bà",
       "Thẩm định: HTX Số 3",
-      "Theo nơi trình, hạn gần nhất ở trên",
+      "Số hồ sơ theo nơi trình, hạn gần nhất ở trên",
       "Đã xong phần ông/bà",
     ]);
     await approve(3);
