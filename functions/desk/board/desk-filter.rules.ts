@@ -6,6 +6,7 @@ import {
   matchesSearch,
   normaliseForSearch,
   normalisePersonForSearch,
+  normaliseProvince,
 } from "../../../schemas/values/normalise-text.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
@@ -41,6 +42,9 @@ export const isFiltered = (filter: DeskFilter): boolean =>
   filter.name.trim() !== "" ||
   filter.overdueOnly ||
   filter.frozenOnly;
+
+export const matchesProvince = (province: string, text: string): boolean =>
+  matchesSearch(province, text) || normaliseProvince(province) === normaliseProvince(text);
 
 /** Ignores freezes, unlike `isOverdue`. */
 const isPastDue = ({ due }: Pick<ListedNomination, "due">, now: Instant): boolean =>
@@ -83,7 +87,7 @@ export const matchesDeskFilter = (
   return (
     (season === "" || nomination.seasonId === season) &&
     (stage === "" || currentStage === stage) &&
-    matchesSearch(nomination.province, province) &&
+    matchesProvince(nomination.province, province) &&
     (matchesSearch(nomination.nominee.name, name) ||
       (holder !== undefined && named.has(seatKey(holder)))) &&
     (!overdueOnly || isOverdue(nomination, now)) &&

@@ -1,6 +1,5 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
 import type { OpenNominationFilter } from "../../ports/nominations/nominations.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
@@ -8,6 +7,7 @@ import type { DeskRow } from "./desk.rules.ts";
 import { buildDeskRows } from "./desk-rows.ts";
 import {
   matchesDeskFilter,
+  matchesProvince,
   isFiltered,
   seatKeysByHolderName,
   type DeskFilter,
@@ -71,6 +71,6 @@ async function loadScope(
   return {
     seasonId: season || undefined,
     stage: stage || undefined,
-    exceptProvinces: [...provinces].filter((name) => !matchesSearch(name, province)),
+    exceptProvinces: [...provinces].filter((name) => !matchesProvince(name, province)),
   };
 }

@@ -30,6 +30,7 @@ export async function findMatches(
   const managed = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);
   const provinces =
     place === undefined ? managed : [place].filter((one) => managed?.includes(one) ?? true);
+  if (provinces?.length === 0) return { units: [], holders: [], hasMore: false };
   const [named, found] = await Promise.all([
     registry.lookUpUnits(text, provinces),
     isUnitName(text)

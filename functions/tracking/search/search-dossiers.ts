@@ -70,7 +70,7 @@ export async function searchDossiers(
     const results = await searchNames(deps, viewer, text);
     // A registration number can look like a reference.
     if (results.units.length > 0) return show({ results });
-    if (text.includes("/") && parseDecisionNumber(text).number !== undefined)
+    if (/[/\p{L}]/u.test(text) && parseDecisionNumber(text).number !== undefined)
       return show({ problem: "decision" });
     return show(reference === undefined ? { results } : { problem: "reference" });
   }

@@ -2,19 +2,29 @@ import { normaliseProvince, toSearchWords } from "../../../schemas/values/normal
 
 export type NameSearch = { readonly name: string; readonly province: string | undefined };
 
-/** A comma may also stand within a name, so only a known province after it is split off. */
-const placePattern = /^(?<name>.+)(?:[,·]|\s[ởo]\s)(?<place>.+)$/iu;
+/** These also stand within names, so only a known province after one is split off. */
+const separators = /[,·]|\s[-–ởo]\s/giu;
 
-export const mayNameProvince = (text: string): boolean => placePattern.test(text.normalize("NFC"));
+export const mayNameProvince = (text: string): boolean =>
+  text.normalize("NFC").search(separators) > 0;
 
 export const isUnitName = (text: string): boolean => toSearchWords(text).includes("htx");
 
 /** Reads a name as pages print it: "HTX Pô Kô, Kon Tum" or "Lê Thị Lan (Kế toán)". */
 export function parseNameSearch(text: string, provinces: readonly string[]): NameSearch {
-  const { name = "", place = "" } = placePattern.exec(text.normalize("NFC"))?.groups ?? {};
-  const province = provinces.find((one) => normaliseProvince(one) === normaliseProvince(place));
-  const label = (province === undefined ? text : name).trim();
+  const { name: label, province } = splitProvince(text.normalize("NFC"), provinces);
   const bare = label.replace(/(?<=\S)\s*\(.*\)$/u, "");
   // Brackets after a unit's name are part of it.
   return { name: isUnitName(bare) ? label : bare, province };
+}
+
+function splitProvince(text: string, provinces: readonly string[]): NameSearch {
+  const known = new Map(provinces.map((province) => [normaliseProvince(province), province]));
+  for (const separator of text.matchAll(separators)) {
+    const province = known.get(
+      normaliseProvince(text.slice(separator.index + separator[0].length)),
+    );
+    if (province !== undefined) return { name: text.slice(0, separator.index).trim(), province };
+  }
+  return { name: text, province: undefined };
 }

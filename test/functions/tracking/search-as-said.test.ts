@@ -68,6 +68,7 @@ describe("a search for what a caller says", () => {
     ["HTX đan len, tỉnh Kon Tum", "đan len Hoa Mai"],
     ["HTX vận tải ở kontum", "vận tải hành khách"],
     ["HTX đan len, Hoa Mai", "đan len Hoa Mai"],
+    ["HTX đan len - Hoa Mai - Kon Tum", "đan len Hoa Mai"],
     ["Poko", "Pô Kô, Kon Tum"],
     ["HTX Cư Mgar", "Cư M’gar"],
     ["HTX vận tải Thành Công", "vận tải hành khách"],
@@ -97,9 +98,12 @@ describe("a search for what a caller says", () => {
         expect((await search(q, who)).text).toContain("Không thấy đơn vị");
   });
 
-  it.each(["03/QĐ-LMHTX", "99/2021"])("says that no decision has the number %s", async (q) => {
-    expect((await search(q, "lan")).text).toContain("Không thấy quyết định nào");
-  });
+  it.each(["03/QĐ-LMHTX", "99/2021", "QĐ 99"])(
+    "says that no decision has the number %s",
+    async (q) => {
+      expect((await search(q, "lan")).text).toContain("Không thấy quyết định nào");
+    },
+  );
 
   it("reads a former province as its successor", async () => {
     await saveUnit("former", "Liên minh HTX tỉnh Sa Thầy", {

@@ -20,6 +20,8 @@ let deps: Awaited<ReturnType<typeof deskFixture>>;
 const rare = Object.entries({
   "province=lam+dong": { province: "Lâm Đồng", allianceId: "lm-lam-dong" },
   "province=hai+phong": { province: "Hải Phòng" },
+  "province=tỉnh+Đắk+Lắk": { province: "Đắk Lắk", allianceId: "lm-dak-lak" },
+  "province=TP+HCM": { province: "Hồ Chí Minh" },
   "season=dot-xuat": { seasonId: "dot-xuat" },
   "stage=appraisal": { current: 1 },
   "stage=returned": { state: "returned" },
