@@ -98,13 +98,13 @@ export async function reviewTable(
 
 /** Leads to the next page, then to the next alliance, and last to the queue. A list stays on its page. */
 function buildNextUrl(
-  { pageContext, form }: LinkRequest,
+  { pageContext, form, params }: LinkRequest,
   { members, nextTable }: TableScope,
   approved: number,
 ): string {
   const from = form.get("next");
   const query = new URLSearchParams({ ...(from !== null && { from }), approved: String(approved) });
-  if (form.has("hold")) query.set("kept", String(new Set(form.getAll("hold")).size));
+  if (form.has("hold")) query.set("kept", params.nomination);
   const path =
     from !== null || members
       ? pagePathname(pageContext)

@@ -87,17 +87,23 @@ export const EarliestDue = ({
   );
 };
 
-/** Confirms the answer that led here: `after` names one review, and `approved` counts a table's. */
+/**
+ * Confirms the answer that led here: `after` names one review, `approved` counts a table's, and
+ * `kept` names that table if some were held back.
+ */
 export const LastAnswerNotice = ({ query }: { readonly query: URLSearchParams }) => {
   const pageContext = usePageContext();
   const messages = reviewListMessages[pageContext.language];
-  const [approved, kept] = ["approved", "kept"].map(
-    (name) => /^\d{1,3}$/u.exec(query.get(name) ?? "")?.[0],
-  );
-  if (approved !== undefined)
+  const approved = query.get("approved") ?? "";
+  const kept = query.get("kept") ?? "";
+  if (/^\d{1,3}$/u.test(approved))
     return (
       <Notice kind="done" title={messages.approved(Number(approved))}>
-        {kept !== undefined && <p>{messages.kept(Number(kept))}</p>}
+        {/^[\w-]+$/u.test(kept) && (
+          <p>
+            <a href={`${pendingReviewsUrl(pageContext)}/${kept}`}>{messages.kept}</a>
+          </p>
+        )}
       </Notice>
     );
   const after = query.get("after") ?? "";

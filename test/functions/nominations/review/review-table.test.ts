@@ -67,9 +67,16 @@ it("approves all but those held back, once, and leads to the next province", asy
 
   const form: Fields = [...served, ...agree, ["hold", anId("n", 2)]];
   for (const { location } of [await open(form), await open(form)])
-    expect(location).toContain(`${tableOf("lm-lam-dong")}?approved=1&kept=1`);
-  const next = await open(undefined, { path: tableOf("lm-lam-dong"), query: "approved=1&kept=1" });
-  expect(next.text).toContain("1 hồ sơ để lại vẫn chờ");
+    expect(location).toContain(
+      `${tableOf("lm-lam-dong")}?approved=1&kept=${tableOf("lm-kon-tum")}`,
+    );
+  const next = await open(undefined, {
+    path: tableOf("lm-lam-dong"),
+    query: `approved=1&kept=${tableOf("lm-kon-tum")}`,
+  });
+  expect(
+    next.root.querySelector(`main a[href$="/${tableOf("lm-kon-tum")}"]`)?.textContent,
+  ).toContain("vừa để lại");
   expect(await answersOf(1, 2, 3)).toEqual([true, false, false]);
   expect(await deps.nomination(1)).toMatchObject({ appraisedScore: 90 });
 });
