@@ -63,6 +63,7 @@ export const createReviewQueueMethods = (
     const query = {
       index: "byHolder",
       partition: indexPartitions.holderOfSeat(seat),
+      projection: Object.keys(Nomination.shape),
       isRechecked: true,
     } as const;
     const { items, next } = await table.queryLagging(Nomination, {
