@@ -105,7 +105,7 @@ export const Mail = z.object({
   keepsLinks: z.literal(true).optional(),
   /** The email is only informational and has no link, so it is held for the daily digest. */
   mayWait: z.literal(true).optional(),
-  /** What a digest adds to the subject when it has no room for the body. */
+  /** What a digest adds to the subject when it has no room for the body. A full digest keeps only its first line. */
   summary: z.string().optional(),
   /** The held emails that a daily digest includes. They count as delivered once it is sent. */
   heldIds: z.array(z.string()).optional(),

@@ -4,7 +4,7 @@ import type { Session } from "../../../schemas/votes/session.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { addSeconds, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { finalResults, describeResult, resultAward } from "./results.rules.ts";
+import { finalResults, findFailedQuorum, describeResult, resultAward } from "./results.rules.ts";
 import {
   paragraph,
   sessionFactsBlock,
@@ -61,7 +61,7 @@ export const buildOpenerResultMail = (
     ],
   ),
   mayWait: true,
-  summary: summariseResults(session).join(" "),
+  summary: formatSummary(session),
 });
 
 /**
@@ -93,11 +93,14 @@ export const buildVoterResultMail = (
         : []),
     ],
   );
-  return { ...mail, mayWait: true, summary: summariseResults(session).join(" ") };
+  return { ...mail, mayWait: true, summary: formatSummary(session) };
 };
 
-/** The totals per award, and the first of those who were not chosen. */
-function summariseResults(session: Session): string[] {
+/** The totals per award, and the first of those who were not chosen. Without a quorum, only that. */
+function summariseResults(session: Session): [totals: string[], names: string[]] {
+  const failed = findFailedQuorum(session);
+  if (failed)
+    return [[voteMessages.vi.noQuorum(failed.present, failed.mayVote, failed.quorum)], []];
   const results = finalResults(session);
   const totals = [...Map.groupBy(results, resultAward)].map(([award, all]) =>
     messages.total(
@@ -109,8 +112,14 @@ function summariseResults(session: Session): string[] {
   const others = results
     .filter(({ outcome }) => outcome !== "chosen")
     .map(({ name, outcome }) => `${name}: ${voteMessages.vi.outcomes[outcome]}.`);
-  return [...totals, ...abridgeList(others, "vi")];
+  return [totals, [...abridgeList(others, "vi")]];
 }
+
+const formatSummary = (session: Session): string =>
+  summariseResults(session)
+    .map((part) => part.join(" "))
+    .join("\n")
+    .trim();
 
 const maxExplainedResults = 10;
 
@@ -118,7 +127,7 @@ const buildResultList = (session: Session): MailBlock => ({
   kind: "list",
   items:
     session.candidates.length > maxExplainedResults
-      ? summariseResults(session)
+      ? summariseResults(session).flat()
       : finalResults(session).map((result) =>
           messages.line(
             result.name,

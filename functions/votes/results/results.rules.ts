@@ -159,3 +159,13 @@ export const describeResult = (
         chosen: result.outcome === "chosen",
         allAbstained: result.abstain > 0 && result.agree + result.disagree + result.returned === 0,
       });
+
+/** Returns the last round of a session that decided nothing because too few voted. */
+export function findFailedQuorum({
+  results,
+}: Pick<Session, "results">): Session["results"][number] | undefined {
+  const hasFailed = results.every(
+    ({ quorate, mayVote, damage }) => !quorate && mayVote > 0 && !damage,
+  );
+  return hasFailed ? results.at(-1) : undefined;
+}

@@ -7,17 +7,17 @@ import { abridgeList } from "../../platform/messages/long-list.messages.ts";
 export type DigestDetail = {
   /** Which held emails are quoted in full. `single`: the only one of its kind. */
   readonly quotes: "all" | "single" | "none";
-  readonly hasSummaries: boolean;
+  readonly hasWholeSummaries: boolean;
   readonly maxNames: number;
 };
 
 /** A digest takes the first of these with which it is short enough. */
 export const digestDetails: readonly DigestDetail[] = [
-  { quotes: "all", hasSummaries: true, maxNames: 10 },
-  { quotes: "single", hasSummaries: true, maxNames: 10 },
-  { quotes: "none", hasSummaries: true, maxNames: 10 },
-  { quotes: "none", hasSummaries: true, maxNames: 5 },
-  ...[5, 3, 1].map((maxNames) => ({ quotes: "none", hasSummaries: false, maxNames }) as const),
+  { quotes: "all", hasWholeSummaries: true, maxNames: 10 },
+  { quotes: "single", hasWholeSummaries: true, maxNames: 10 },
+  { quotes: "none", hasWholeSummaries: true, maxNames: 10 },
+  { quotes: "none", hasWholeSummaries: true, maxNames: 5 },
+  ...[5, 3, 1].map((maxNames) => ({ quotes: "none", hasWholeSummaries: false, maxNames }) as const),
 ];
 
 /** Replaces the held emails of each kind by one, with a count, the first names and a link. */
@@ -35,7 +35,8 @@ export function summariseNotices(
     const isOneTopic = mails.every(({ subject }) => subject.startsWith(`${topic}: `));
     const lines = mails.map(({ subject, summary }) => {
       const name = isOneTopic ? subject.slice(`${topic}: `.length) : subject;
-      return detail.hasSummaries && summary !== undefined ? `${name}. ${summary}` : name;
+      const parts = summary?.split("\n", detail.hasWholeSummaries ? undefined : 1);
+      return parts ? `${name}. ${parts.join(" ")}` : name;
     });
     return {
       ...first,

@@ -8,7 +8,12 @@ import { sessionRule } from "../applicable-rule.rules.ts";
 import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
 import { receiptMessages } from "../../ballot/receipts/receipts.messages.ts";
 import { signedMinutesMessages } from "../../minutes/signed-minutes.messages.ts";
-import { finalResults, describeResult, resultAward } from "../../results/results.rules.ts";
+import {
+  finalResults,
+  findFailedQuorum,
+  describeResult,
+  resultAward,
+} from "../../results/results.rules.ts";
 import type { PublishedResult } from "../../results/secrecy.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { voteMessages } from "../votes.messages.ts";
@@ -171,10 +176,14 @@ const ResultTable = ({ session, caption, results }: TableProps) => {
 export const WinnersCard = ({ session }: Props) => {
   const { language } = usePageContext();
   const winners = finalResults(session).filter(({ outcome }) => outcome === "chosen");
+  const failed = findFailedQuorum(session);
   if (session.candidates.length > maxUnfoldedItems)
     return (
       <div class="card winners">
         <h2>{sessionMessages[language].show.winners(winners.length)}</h2>
+        {failed && (
+          <p>{voteMessages[language].noQuorum(failed.present, failed.mayVote, failed.quorum)}</p>
+        )}
         <FoldedResults
           session={session}
           render={(part) => <ResultTables session={session} results={part} />}

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { buildPendingMailRecord } from "../../../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { renderMailBody, withMailLayout } from "../../../../functions/platform/mails/mail-body.ts";
 import { buildBallotInvitationMail } from "../../../../functions/votes/ballot/ballot-invitation.mails.ts";
+import { buildVoterResultMail } from "../../../../functions/votes/results/results.mails.ts";
 import { buildDailyDigestMail } from "../../../../functions/work/digest/digest.mails.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import { aCandidate, aSession, aVoter } from "../../../support/a-session.ts";
@@ -56,6 +57,30 @@ it("stays within 600 words with many notices of many kinds", () => {
     "draft-reminder",
   ] as const;
   expect(countWords(digestOf(...kinds.map((kind) => notices(kind, 100))))).toBeLessThanOrEqual(600);
+});
+
+it.each([
+  [true, /Cờ thi đua: 0\/40 được chọn/gu],
+  [false, /Chỉ có 3 trên 11 thành viên/gu],
+])("tells the outcome of each of four long sessions, if quorate is %s", (quorate, outcome) => {
+  const candidates = Array.from({ length: 40 }, (_, index) =>
+    aCandidate(index + 1, { name: longName(index) }),
+  );
+  const counted = candidates.map((one) => ({
+    ...one,
+    agree: 0,
+    disagree: 3,
+    returned: 0,
+    abstain: 0,
+    reasons: [],
+    outcome: quorate ? "rejected" : "undecided",
+  }));
+  const results = [{ round: 1, quorate, present: 3, mayVote: 11, quorum: 8, candidates: counted }];
+  const session = { ...aSession({}, { candidates }), results };
+  const mail = buildVoterResultMail(session, { ...to, personId: to.id }, publicUrl, true);
+  const digest = digestOf(Array.from({ length: 4 }, () => buildPendingMailRecord(mail, now)));
+  expect(digest.text.match(outcome)).toHaveLength(4);
+  expect(countWords(digest)).toBeLessThanOrEqual(600);
 });
 
 it("invites to a vote on 419 nominees within 600 words", () => {
