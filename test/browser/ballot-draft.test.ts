@@ -2,6 +2,7 @@
 import { expect, inject, it } from "vitest";
 import type { LinkDraft } from "../../functions/platform/pure/page-context.ts";
 import { ballotForm } from "../../functions/votes/ballot/ballot-form.rules.ts";
+import { BallotReviewPage } from "../../functions/votes/ballot/ballot-review.page.tsx";
 import { BallotPage } from "../../functions/votes/ballot/ballot.page.tsx";
 import { buildBallotPaper } from "../../functions/votes/ballot/ballot.rules.ts";
 import { withGroups } from "../../functions/votes/ballot/groups/groups.rules.ts";
@@ -16,7 +17,12 @@ const candidates = Array.from({ length: 14 }, (_, index) =>
 const session = aSession({}, { body: "council", candidates });
 const histories = new Map();
 
-function renderBallot(path: string, linkDraft: LinkDraft | undefined, requestedIds: string[]) {
+function renderBallot(
+  path: string,
+  linkDraft: LinkDraft | undefined,
+  requestedIds: string[],
+  Page = BallotPage,
+) {
   const paper = withGroups(buildBallotPaper(session, aVoter(1), 1), {
     histories,
     requestedIds,
@@ -24,13 +30,17 @@ function renderBallot(path: string, linkDraft: LinkDraft | undefined, requestedI
     shownApartIds: [],
   });
   const props = { session, paper, histories, form: ballotForm("vi", paper).blank() };
-  return renderPage(BallotPage, props, {
-    language: "vi",
-    path,
-    csrfToken: path,
-    mock: true,
-    linkDraft,
-  });
+  return renderPage(
+    Page,
+    { ...props, answers: [] },
+    {
+      language: "vi",
+      path,
+      csrfToken: path,
+      mock: true,
+      linkDraft,
+    },
+  );
 }
 
 it("shares a ballot's draft between one person's links, until a page calls it obsolete", async () => {
@@ -65,7 +75,11 @@ it("shows an answer from one tab in the other, and erases it there once the ball
   await context.route("**/ballot/*", (route) => {
     const { pathname } = new URL(route.request().url());
     const draft = { key: "member", isObsolete: pathname.endsWith("cast") };
-    return route.fulfill({ contentType: "text/html", body: renderBallot(pathname, draft, []) });
+    const Page = route.request().method() === "POST" ? BallotReviewPage : BallotPage;
+    return route.fulfill({
+      contentType: "text/html",
+      body: renderBallot(pathname, draft, [], Page),
+    });
   });
   const [first, second] = [visit.page, await context.newPage()];
   await first.goto("/ballot/invitation");
@@ -73,6 +87,19 @@ it("shows an answer from one tab in the other, and erases it there once the ball
 
   await second.locator("#group-MEDAL_COOP").check();
   await expect.poll(() => first.locator("#group-MEDAL_COOP").isChecked()).toBe(true);
-  await first.goto("/ballot/cast");
+
+  const review = async (tab: typeof first) => {
+    await tab.getByRole("button", { name: "Xem lại phiếu" }).click();
+    await tab.locator("[value=cast]").waitFor();
+    await tab.waitForLoadState();
+  };
+  const disagree = "[name=group-MEDAL_COOP][value=disagree]";
+  await review(first);
+  await second.locator(disagree).check();
+  await first.locator(`${disagree}:checked`).waitFor();
+
+  await review(first);
+  await (await context.newPage()).goto("/ballot/cast");
+  await first.locator(`${disagree}:not(:checked)`).waitFor();
   await expect.poll(() => second.locator(":checked").count()).toBe(0);
 });

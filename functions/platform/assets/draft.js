@@ -110,6 +110,12 @@
       }
     });
 
+  /** A ballot's review is outdated once another tab changes or casts it. The link shows which. */
+  const leaveWhenOutdated = () =>
+    addEventListener("storage", ({ key }) => {
+      if (key?.startsWith(prefix + scopeOf(linkPath))) location.replace(linkPath);
+    });
+
   const watch = (form) => {
     // `form.action` would be the field of that name.
     const url = new URL(form.dataset.draftOf ?? form.getAttribute("action"), location.href);
@@ -126,6 +132,7 @@
     // The response to a POST already shows the input.
     if (posted === undefined) restore(form, id, groups);
     if (form.matches(".ballot")) followOtherTabs(id, groups);
+    if (form.matches("[data-ballot-review]")) leaveWhenOutdated();
     form.addEventListener("input", ({ target: { name } }) => {
       const group = groups.get(name);
       if (!group) return;

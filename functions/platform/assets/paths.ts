@@ -2,11 +2,11 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.d48b136b01e8.css",
+  stylesheet: "/assets/stylesheet.91e26e11eba1.css",
   upload: "/assets/upload.ca0b7bc6e949.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",
-  draft: "/assets/draft.9e8bf65ddb60.js",
+  draft: "/assets/draft.69ebba6ef924.js",
   passkey: "/assets/passkey.467c4a71da14.js",
   pending: "/assets/pending.d00f34ccb9b7.js",
   points: "/assets/points.53998647550f.js",

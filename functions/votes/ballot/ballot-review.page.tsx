@@ -39,7 +39,7 @@ export const BallotReviewPage = ({ session, paper, form, answers }: Props) => {
         isException={groups.length > 0 ? ({ nominationId }) => ownIds.has(nominationId) : undefined}
         explainNoVote={(id) => explainNoVote(paper, id, language)}
       />
-      <form method="post" action={pagePathname(pageContext)}>
+      <form method="post" action={pagePathname(pageContext)} data-ballot-review="">
         <CsrfField />
         <SetApartField paper={paper} />
         {groups.map(([name, value]) => (
