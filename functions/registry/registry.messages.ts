@@ -204,7 +204,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       },
       days: {
         title: "Đã lưu đợt xét",
-        next: "Ngày nhận hồ sơ và số ngày công khai có hiệu lực ngay.",
+        next: "Ngày nhận hồ sơ có hiệu lực ngay. Số ngày công khai chỉ áp dụng cho hồ sơ đến Ban Tổ chức cán bộ từ bây giờ.",
       },
       pledgeOptional: {
         title: "Đã lưu đợt xét: không bắt buộc ký giao ước thi đua",
@@ -374,7 +374,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       },
       days: {
         title: "The season was saved",
-        next: "Its dates and its publication period take effect now.",
+        next: "Its dates take effect now. The publication period applies only to dossiers that reach the desk from now on.",
       },
       pledgeOptional: {
         title: "The season was saved: the pledge is optional",
