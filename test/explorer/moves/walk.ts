@@ -102,6 +102,8 @@ function weighFreely(page: Page, options: (Form | Link)[], intent: Intent, hasSe
       if (hasSent) return option.emphasis === "primary" && !hasForm ? 1 : 0;
       // A list leads on to its records.
       if (!hasForm && option.route === `${page.route}/{id}`) return 1e4;
+      // Requests to join are listed above a province's units, and their task leads there.
+      if (intent.isDutiful && option.route.startsWith("/registry/requests/")) return 1e4;
       const leavesLink = needsLink(page.route) && !needsLink(option.route);
       const strays = leavesLink || /^\/registry(\/\{subject\})?$/.test(page.route);
       if (intent.isDutiful && strays && option.emphasis === "plain") return 0;
