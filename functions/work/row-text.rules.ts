@@ -31,12 +31,28 @@ export function rowTitle(row: Row, language: Language): string {
   return `${title}: ${formatRowCount(row, language)} ${noun}`;
 }
 
+/** Names the season or bloc, without which several rows of one kind would look alike. */
+export function rowGroup({ group, tasks, hasMore, subject }: Row): string {
+  const isCounted = tasks.length > 1 || hasMore === true;
+  return isCounted && group && group.name !== "" && group.name !== subject.name
+    ? `${shorten(group.name)}:`
+    : "";
+}
+
+/** Among several lists, a first name says less than the award and the size. */
+function listedName(task: Work, language: Language): string {
+  const { award, unnamedCount = 0 } = task.subject;
+  return award !== undefined && unnamedCount > 0
+    ? `${shortAwardName(award)[language]} (${unnamedCount + 1})`
+    : subjectName(task, language);
+}
+
 /** Says what a row's heading leaves out: the award of one subject, or the first names. */
 export function rowSubjects({ tasks, hasMore, subject }: Row, language: Language): string {
   const { award, detail = "" } = subject;
   if (tasks.length === 1 && !hasMore)
     return award === undefined ? shorten(detail) : `${shortAwardName(award)[language]}.`;
-  const names = [...new Set(tasks.map((task) => subjectName(task, language)))].filter(
+  const names = [...new Set(tasks.map((task) => listedName(task, language)))].filter(
     (name) => name !== "",
   );
   if (names.length === 0) return "";

@@ -18,16 +18,29 @@ export type PipelineColumn = {
 const toColumn = ({ awaited }: OpenCount): PipelineColumn["stage"] =>
   awaited === "revision" ? "returned" : awaited;
 
+const isInSession = (count: OpenCount, sessions: readonly SessionScope[]): boolean =>
+  count.awaited !== "revision" && isCoveredBySession(sessions, count, count.awaited);
+
+const isUndecided = ({ mark, awaited }: OpenCount): boolean =>
+  mark === "undecided" && awaited !== "revision";
+
 /** Selects what a session left undecided, and no new one has taken up. */
 export const selectUndecided = (
   counts: readonly OpenCount[],
   sessions: readonly SessionScope[],
-): OpenCount[] =>
-  counts.filter(
-    (count) =>
-      count.mark === "undecided" &&
-      count.awaited !== "revision" &&
-      !isCoveredBySession(sessions, count, count.awaited),
+): OpenCount[] => counts.filter((count) => isUndecided(count) && !isInSession(count, sessions));
+
+/** Counts the stalls that the counters can see: what is overdue or undecided, and not being voted on. */
+export const countStalled = (
+  counts: readonly OpenCount[],
+  sessions: readonly SessionScope[],
+  now: Instant,
+): number =>
+  sumCounts(
+    counts.filter(
+      (count) =>
+        (isUndecided(count) || isCountOverdue(count, now)) && !isInSession(count, sessions),
+    ),
   );
 
 export function buildPipeline(
@@ -48,20 +61,18 @@ export function buildPipeline(
 }
 
 /** Undefined for a filter that the counters cannot answer. */
-export function countMatches(
+export function selectMatches(
   counts: readonly OpenCount[],
   filter: DeskFilter,
   now: Instant,
-): number | undefined {
+): OpenCount[] | undefined {
   const { name, province, season, stage, overdueOnly, frozenOnly } = filter;
   if (name.trim() !== "" || province.trim() !== "" || frozenOnly) return undefined;
-  return sumCounts(
-    counts.filter(
-      (count) =>
-        (season === "" || count.seasonId === season) &&
-        (stage === "" || toColumn(count) === stage) &&
-        (!overdueOnly || isCountOverdue(count, now)),
-    ),
+  return counts.filter(
+    (count) =>
+      (season === "" || count.seasonId === season) &&
+      (stage === "" || toColumn(count) === stage) &&
+      (!overdueOnly || isCountOverdue(count, now)),
   );
 }
 

@@ -19,7 +19,7 @@ import { groupStalledRows } from "./alerts/stall-groups.rules.ts";
 import { loadEscalatedWork } from "../../work/records/load-escalated.ts";
 import { listLateWork } from "../../work/task.rules.ts";
 import { sumCounts, toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
-import { buildPipeline, countMatches, selectUndecided } from "./pipeline.rules.ts";
+import { buildPipeline, countStalled, selectMatches, selectUndecided } from "./pipeline.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { DeskRow } from "./desk.rules.ts";
@@ -142,15 +142,22 @@ export async function showDesk(
   const stalled = [...undecided, ...obstructed.filter((one) => !listedUndecided.includes(one))];
   const areStallsCut =
     stalledCursor !== undefined || (!isWhole && (!worstStalls || worstStalls.next !== undefined));
+  const matches = selectMatches(counts, filter, now);
+  const shown = [...groups.flat(), ...rows.filter(({ stall }) => !stall)]
+    .flatMap(({ nomination }) => toOpenCount(nomination) ?? [])
+    .filter((count) => !isProvincial(count));
   return htmlReply(pageContext, DeskPage, {
     now,
     showsOverview,
     pipeline: showsOverview
       ? { columns: buildPipeline(counts, stalled, now), areStallsCut }
       : undefined,
-    total: countMatches(counts, filter, now),
+    total: matches && sumCounts(matches),
     groups,
-    unlistedStalls: showsOverview ? Math.max(0, sumCounts(undecided) - listedUndecided.length) : 0,
+    unlistedStalls: Math.max(
+      0,
+      countStalled(matches ?? [], openSessions, now) - countStalled(shown, openSessions, now),
+    ),
     lateWork: listLateWork(otherWork, now),
     hasMoreStalled:
       areStallsCut ||

@@ -14,7 +14,7 @@ import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import { pendingReviewMessages } from "../../nominations/stages/waiting.messages.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { workLabels } from "../kinds.messages.ts";
-import { rowSubjects, rowTitle } from "../row-text.rules.ts";
+import { rowGroup, rowSubjects, rowTitle } from "../row-text.rules.ts";
 import type { TaskRow } from "../task.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 import { PhoneLink } from "../../platform/components/phone-link.tsx";
@@ -35,6 +35,7 @@ export const TaskListItem = (props: Props) => {
   const { task, now } = props;
   const messages = taskMessages[language];
   const notes = [
+    rowGroup(task),
     rowSubjects(task, language),
     task.kind === "ballot" ? messages.voted : "",
     task.kind === "secondPerson" ? messages.secondPerson : "",

@@ -13,7 +13,7 @@ export const stallMessages = defineMessages({
     count: (count: number, hasMore: boolean) =>
       `${hasMore ? "Ít nhất " : ""}${count} hồ sơ đang vướng`,
     unlisted: (count: number) =>
-      `Trang này chưa nêu tên ${count} hồ sơ trong số đó. Chọn một bước ở trên để xem hết.`,
+      `Trang này chưa nêu tên ${count} hồ sơ trong số đó. Xin xem các trang khác của danh sách, hoặc lọc theo bước.`,
     none: "Không có hồ sơ nào đang vướng",
     more: "Xem tiếp các hồ sơ vướng",
     since: (day: string) => `từ ${day}`,
@@ -80,7 +80,8 @@ export const stallMessages = defineMessages({
       reassign: "Chuyển nơi khác thẩm định",
       objection: "Trả lời ý kiến",
     },
-    others: (count: number) => `và ${count} hồ sơ khác`,
+    others: (count: number, isCut: boolean) =>
+      `và ${count} hồ sơ khác${isCut ? " ở trang này" : ""}`,
     about: (name: string, others: number) =>
       others === 0 ? name : `${name} và ${others} hồ sơ khác`,
     lateWork: "Việc khác đã quá hạn",
@@ -90,7 +91,7 @@ export const stallMessages = defineMessages({
   en: {
     count: (count, hasMore) => `${hasMore ? "At least " : ""}${count} stalled`,
     unlisted: (count) =>
-      `${count} of them are not named on this page. Choose a stage above to see all.`,
+      `${count} of them are not named on this page. See the list’s other pages, or filter by stage.`,
     none: "No nomination has stalled",
     more: "See more stalled nominations",
     since: (day) => `since ${day}`,
@@ -158,7 +159,7 @@ export const stallMessages = defineMessages({
       reassign: "Reassign",
       objection: "Answer the objection",
     },
-    others: (count) => `and ${count} more`,
+    others: (count, isCut) => `and ${count} more${isCut ? " on this page" : ""}`,
     about: (name, others) => (others === 0 ? name : `${name} and ${others} more`),
     lateWork: "Other overdue work",
     allLateWork: "See all",

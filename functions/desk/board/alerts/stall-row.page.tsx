@@ -39,6 +39,7 @@ type GroupRowProps = {
   readonly groups: readonly StallGroup[];
   readonly now: Instant;
   readonly isPrimary: boolean;
+  readonly isCut: boolean;
 };
 
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
@@ -74,7 +75,7 @@ export const GroupRow = (props: GroupRowProps) => {
         ))}
         {group.length > maxNamesShown && (
           <details>
-            <summary>{messages.others(group.length - maxNamesShown)}</summary>
+            <summary>{messages.others(group.length - maxNamesShown, props.isCut)}</summary>
             {group.slice(maxNamesShown).map((row) => (
               <DossierLine {...row} />
             ))}

@@ -49,7 +49,12 @@ export const StalledSection = (props: Props) => {
             <ObjectionRow objections={list} isPrimary={index === 0} />
           ))}
           {groups.map((group, index) => (
-            <GroupRow {...props} group={group} isPrimary={objected.length + index === 0} />
+            <GroupRow
+              {...props}
+              group={group}
+              isCut={props.hasMoreStalled || unlistedStalls > 0}
+              isPrimary={objected.length + index === 0}
+            />
           ))}
         </ol>
       )}

@@ -270,6 +270,8 @@ describe("the home page", () => {
   it("counts the awardees of a long decision instead of cutting their names", async () => {
     await deps.awaitSignature(1, "HTX Số 1", 40);
     expect(await deps.rows("chu-tich")).toEqual(["Ký: HTX Số 1 và 39 trường hợp khác"]);
+    await deps.awaitSignature(100, "HTX Số 100", 7);
+    expect((await deps.home("chu-tich")).text).toMatch(/Bằng khen.* \(40\), Bằng khen.* \(7\)/u);
   });
 
   it("shows an administrator the vacant seats", async () => {

@@ -24,8 +24,13 @@ afterEach(() => deps.close());
 const storeMany = async (...[count, ...rest]: Parameters<typeof deps.waitAt>) => {
   for (let number = 1; number <= count; number += 1) await deps.waitAt(number, ...rest);
 };
-const readBoard = async () =>
-  parsePage(await showDesk(deps, aSignedInRequest(signedInAs("admin")))).text;
+const readBoard = async (query = "") =>
+  parsePage(
+    await showDesk(
+      deps,
+      aSignedInRequest(signedInAs("admin"), { query: new URLSearchParams(query) }),
+    ),
+  ).text;
 const later = "2022-10-28T16:59:59.999Z";
 
 it("counts every review on the home page and the board, without a sweep", async () => {
@@ -34,6 +39,9 @@ it("counts every review on the home page and the board, without a sweep", async 
   await sendDigestNow(deps, signedInAs("lan").person);
   expect(deps.mails.at(-1)?.text).toMatch(/Có 75 hồ sơ.*và những hồ sơ khác/su);
   expect(await readBoard()).toMatch(/75\s*Tỉnh thẩm định.*75 hồ sơ đang xét, dưới đây là 50/su);
+  deps.setNow("2022-10-24T03:00:00.000Z");
+  for (const query of ["", "overdue=yes"])
+    expect(await readBoard(query)).toMatch(/75 hồ sơ đang vướng.*và 47 hồ sơ khác ở trang này/su);
 });
 
 it("asks the desk for the session of a season that another season's dossiers hide", async () => {
@@ -43,6 +51,8 @@ it("asks the desk for the session of a season that another season's dossiers hid
     expect.stringContaining(": 65 hồ sơ"),
     expect.stringContaining("HTX Số 66"),
   ]);
+  const season = await deps.registry.findSeason("nam-2022");
+  expect((await deps.home("desk")).text).toContain(`${season!.name}: HTX Số`);
 });
 
 it("says when more seasons are hidden than the home page reads", async () => {
@@ -81,6 +91,7 @@ it("shows all that a failed quorum left undecided, to the administrator too", as
   const board = await readBoard();
   expect(board).toMatch(/62 đang vướng.*62 hồ sơ đang vướng/su);
   expect(board).not.toContain("Đúng hạn");
+  expect(await readBoard("stage=council-vote")).toContain("62 hồ sơ đang vướng");
   expect(await deps.rows("admin")).toContain("Phiên chưa có kết quả, cần mở lại: 62 hồ sơ");
 });
 
