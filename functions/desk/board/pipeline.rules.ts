@@ -60,14 +60,17 @@ export function buildPipeline(
   });
 }
 
+export const isCountable = ({ name, province, frozenOnly }: DeskFilter): boolean =>
+  name.trim() === "" && province.trim() === "" && !frozenOnly;
+
 /** Undefined for a filter that the counters cannot answer. */
 export function selectMatches(
   counts: readonly OpenCount[],
   filter: DeskFilter,
   now: Instant,
 ): OpenCount[] | undefined {
-  const { name, province, season, stage, overdueOnly, frozenOnly } = filter;
-  if (name.trim() !== "" || province.trim() !== "" || frozenOnly) return undefined;
+  const { season, stage, overdueOnly } = filter;
+  if (!isCountable(filter)) return undefined;
   return counts.filter(
     (count) =>
       (season === "" || count.seasonId === season) &&

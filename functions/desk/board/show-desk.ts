@@ -19,7 +19,13 @@ import { groupStalledRows } from "./alerts/stall-groups.rules.ts";
 import { loadEscalatedWork } from "../../work/records/load-escalated.ts";
 import { listLateWork } from "../../work/task.rules.ts";
 import { sumCounts, toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
-import { buildPipeline, countStalled, selectMatches, selectUndecided } from "./pipeline.rules.ts";
+import {
+  buildPipeline,
+  countStalled,
+  isCountable,
+  selectMatches,
+  selectUndecided,
+} from "./pipeline.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { DeskRow } from "./desk.rules.ts";
@@ -52,7 +58,7 @@ export async function showDesk(
   const filter = parseDeskFilter(query);
   const cursor = query.get("after") ?? undefined;
   const now = deps.clock.now();
-  const stalledCursor = query.get("stalled") ?? undefined;
+  const stalledCursor = isFiltered(filter) ? undefined : (query.get("stalled") ?? undefined);
   // Skip the overview when the user is filtering or paging through the main list.
   const showsOverview =
     stalledCursor !== undefined || (cursor === undefined && !isFiltered(filter));
@@ -110,7 +116,9 @@ export async function showDesk(
       escalations.filter(({ isListed }) => isListed),
       { ...surroundings, seats: officeSeats },
     ),
-    isWhole ? list.items.flatMap((one) => toOpenCount(one) ?? []) : deps.nominations.countOpen(),
+    isWhole || !isCountable(filter)
+      ? list.items.flatMap((one) => toOpenCount(one) ?? [])
+      : deps.nominations.countOpen(),
     // Here it joins the rows' batch read.
     deps.operation.load(),
   ]);

@@ -22,14 +22,14 @@ import { createNomineeSearch } from "../search/nominee-search.ts";
 const pageSize = 50;
 const sweepBatchSize = 200;
 /**
- * Rows scanned by one query of a filtered page. With long dossiers, no more fit in DynamoDB's 1 MB
+ * Rows scanned per shard by the first query of a filtered page. With long dossiers, no more fit in DynamoDB's 1 MB
  * response.
  */
 const scanLimit = 130;
 /** A search by name also loads its matches from the name index, so it scans less. */
 const nameScanLimit = 70;
-/** Three queries of each shard cover about 1,100 open nominations, within a page's 20 requests. */
-const maxQueriesPerShard = 3;
+/** With this the shards cover a season of 800. A page's 20 requests leave no room for a third query. */
+const secondScanLimit = 220;
 
 /** The desk lists only national nominations. The sweep also keeps the provinces' own moving. */
 const sweptPartitions = [
@@ -138,20 +138,21 @@ function buildTextFilters({
   return filters;
 }
 
-/** Reads on while a filter has let fewer than `wanted` rows through. */
+/** Reads on if a filter has let fewer than `wanted` rows through. */
 async function readShard<Schema extends z.ZodType>(
   table: WorkTable,
   schema: Schema,
   wanted: number,
   query: IndexQuery,
 ): Promise<Page<z.output<Schema>>> {
-  let page = await table.queryLagging(schema, query);
-  for (let sent = 1; sent < maxQueriesPerShard; sent += 1) {
-    if (page.next === undefined || page.items.length >= wanted) break;
-    const rest = await table.queryLagging(schema, { ...query, cursor: page.next });
-    page = { ...rest, items: [...page.items, ...rest.items] };
-  }
-  return page;
+  const page = await table.queryLagging(schema, query);
+  if (page.next === undefined || page.items.length >= wanted) return page;
+  const rest = await table.queryLagging(schema, {
+    ...query,
+    limit: secondScanLimit,
+    cursor: page.next,
+  });
+  return { ...rest, items: [...page.items, ...rest.items] };
 }
 
 /** Lists the open nominations after a position in due date order, merging the shards. */
@@ -170,9 +171,10 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
   { matches, dueBefore }: OpenNominationFilter = {},
 ): Promise<Page<z.output<Schema>>> => {
   const id = Id.safeParse(position.split("#")[1]);
+  const readsOn = matches !== undefined && queryOptions.limit === undefined;
   const shardPages = await Promise.all(
     partitions.map((partition) =>
-      readShard(table, schema, Math.ceil(limit / 2), {
+      readShard(table, schema, readsOn ? Math.ceil(limit / 2) : 0, {
         index: "byDue",
         partition,
         limit: matches ? Math.max(scanLimit, limit) : Math.ceil(limit / 2),

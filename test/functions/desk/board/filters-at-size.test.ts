@@ -32,9 +32,13 @@ beforeAll(async () => {
   await mapInBatches([...Array(800).keys()], (number) =>
     deps.nominations.save({
       after: aNominationInStage(deps.clock.now(), ["province-review", "appraisal"], {
-        id: anId("n", number),
+        // Nine last digits fill the three shards evenly, as real ids do.
+        id: anId("n", Number(number.toString(9))),
         holder: { role: "reviewer", organisationId: "lm-kon-tum" },
         due: "2022-12-20T16:59:59.999Z",
+        // Changed within its stage, so the board also reads histories.
+        since: "2022-10-01T02:00:00.000Z",
+        updatedAt: deps.clock.now(),
         ...rare[number % 100]?.[1],
       }),
       events: [],
