@@ -53,12 +53,7 @@ export async function listDecisions(
   const chosenFirst = [...new Set([...(chosen ? [chosen] : []), ...withWork])];
   const listedSeasons = slicePage(chosenFirst, seasonsPerPage, query.get("seasons"));
   const [undecided, waiting, seasonPage] = await Promise.all([
-    Promise.all(
-      listedSeasons.items.map(async (season) => {
-        const from = season === chosen ? after : undefined;
-        return { season, from, ...(await loadNominationsAwaitingDraft(deps, season.id, from)) };
-      }),
-    ),
+    loadUndecided(deps, listedSeasons.items, (one) => (one === chosen ? after : undefined)),
     deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("waiting") ?? undefined),
     season && deps.decisions.listPageBySeason(season.id, decisionsPerPage, earlier),
   ]);
@@ -69,7 +64,7 @@ export async function listDecisions(
     nextPages: undecided.flatMap(({ season: { id, name }, next }) =>
       next === undefined ? [] : [{ name, href: decisionsUrl({ season: id, after: next }) }],
     ),
-    nextSeasons: listedSeasons.next,
+    nextSeasons: slicePage(chosenFirst, undecided.length, query.get("seasons")).next,
     waiting: waiting.items,
     nextWaiting: waiting.next,
     seasons,
@@ -93,7 +88,24 @@ type SeasonUndecided = {
   readonly season: Season;
   readonly from: string | undefined;
   readonly items: readonly NominationAwaitingDraft[];
+  readonly next?: string;
 };
+
+/** A season that fills its page uses up the read budget, so the seasons after it get the next page. */
+async function loadUndecided(
+  deps: DepsFrom<typeof dependencies>,
+  seasons: readonly Season[],
+  cursorOf: (season: Season) => string | undefined,
+): Promise<SeasonUndecided[]> {
+  const loaded: SeasonUndecided[] = [];
+  for (const season of seasons) {
+    const from = cursorOf(season);
+    const found = await loadNominationsAwaitingDraft(deps, season.id, from);
+    loaded.push({ season, from, ...found });
+    if (found.next !== undefined) break;
+  }
+  return loaded;
+}
 
 const groupUndecided = (
   { random }: Pick<Deps, "random">,
