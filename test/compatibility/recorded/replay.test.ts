@@ -23,6 +23,7 @@ const ambiguousAnswers: Readonly<Record<string, readonly string[]>> = {
 const provinceStarts: Readonly<Record<string, string>> = {
   e19b15c0: "2022-11-10T03:00:00.000Z",
   "95849a09": "2022-11-10T03:00:00.000Z",
+  "0a0aa7df": "2022-11-10T03:00:00.000Z",
 };
 
 /** Follows a redirect where the release showed the page at once, as its client would. */
